@@ -124,6 +124,8 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
     /// <remarks>A merge patch overwrites the fields of other managers, so only a forced apply may use one.</remarks>
     public Task<KubeObject> ApplyAsync(KubeObject desired, ApplyOptions options, CancellationToken cancellationToken)
     {
+        if (options.IsMergePatch)
+            return new MergePatcher(this).PatchAsync(desired, options, cancellationToken);
         if (desired.Key.Type == ResourceType.Services && desired.ResourceVersion == Preconditions.CreateOnlyVersion)
             return new ServiceCreator(this).CreateAsync(desired, options, cancellationToken);
         return desired.Key.Type.Group == ResourceKinds.Group && options.Force
@@ -224,7 +226,7 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
             cancellationToken
         );
 
-    /// <summary>Sends a merge patch with the field manager of an apply.</summary>
+    /// <summary>Sends a merge patch.</summary>
     internal Task<KubeObject> PatchAsync(
         ObjectKey key,
         JsonObject patch,
@@ -264,7 +266,10 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
                 Body = patch,
                 MediaType = mediaType,
             },
-            response => response.OrThrow().ToObject(key.Type),
+            response =>
+                options.IsMergePatch && response.IsNoSuchObject(key.Name)
+                    ? throw new KubernetesApiException(HttpStatusCode.Conflict, "Conflict", $"{key} was deleted")
+                    : response.OrThrow().ToObject(key.Type),
             cancellationToken
         );
 

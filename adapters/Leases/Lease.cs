@@ -12,9 +12,6 @@ namespace GitOpsKafka.Adapters.Leases;
 /// </summary>
 public sealed class Lease(KubeObject live)
 {
-    /// <summary>The field manager of all writes to Leases.</summary>
-    public const string FieldManager = "gitopskafka-lease";
-
     /// <summary>The label selector for the Leases of GitOpsKafka.</summary>
     public const string Selector = "app.kubernetes.io/name=gitopskafka";
 

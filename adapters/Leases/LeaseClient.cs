@@ -2,6 +2,7 @@ using System.Net;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Adapters.Leases;
@@ -15,12 +16,7 @@ internal sealed class LeaseClient(
     ILogger logger
 )
 {
-    private static readonly ApplyOptions Apply = new(Lease.FieldManager);
-
-    /// <summary>
-    /// A separate field manager, so that a process that loses the race to create the Lease removes no field from it.
-    /// </summary>
-    private static readonly ApplyOptions CreateOptions = new(Lease.FieldManager + "-create");
+    private static readonly ApplyOptions Apply = new(MetadataKeys.FieldManager);
 
     private string? _lastProblem;
 
@@ -74,17 +70,11 @@ internal sealed class LeaseClient(
         if (await ReadAsync(cancellationToken) is { } lease)
             return lease;
         var desired = Preconditions.Require(KubeObject.Of(key.Type, Lease.CreateManifest(key)), expected: null);
-        return await WriteAsync(desired, CreateOptions, cancellationToken);
+        return await WriteAsync(desired, cancellationToken);
     }
 
-    public Task<Lease> WriteAsync(KubeObject desired, CancellationToken cancellationToken) =>
-        WriteAsync(desired, Apply, cancellationToken);
-
-    private async Task<Lease> WriteAsync(
-        KubeObject desired,
-        ApplyOptions options,
-        CancellationToken cancellationToken
-    ) => new(await api.ApplyAsync(desired, options, cancellationToken));
+    public async Task<Lease> WriteAsync(KubeObject desired, CancellationToken cancellationToken) =>
+        new(await api.ApplyAsync(desired, Apply, cancellationToken));
 
     private void Report(string problem)
     {

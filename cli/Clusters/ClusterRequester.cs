@@ -12,8 +12,7 @@ namespace GitOpsKafka.Cli.Clusters;
 
 /// <summary>Sets the annotation of a <see cref="ClusterRequest"/>, and never overwrites another request.</summary>
 /// <param name="noun">The name of the operation in messages.</param>
-/// <param name="manager">Each request has its own field manager, because an apply removes its other fields.</param>
-internal sealed class ClusterRequester(IKubernetesApi api, ClusterRequest request, string noun, string manager)
+internal sealed class ClusterRequester(IKubernetesApi api, ClusterRequest request, string noun)
 {
     public string CancelCommand(KubeObject live) =>
         $"kubectl annotate kafkacluster {live.Key.Name} -n {live.Key.Namespace} {request.Annotation}-";
@@ -61,7 +60,7 @@ internal sealed class ClusterRequester(IKubernetesApi api, ClusterRequest reques
             try
             {
                 var patch = live.ToApplyPatch("metadata", metadata);
-                return await api.ApplyAsync(patch, new ApplyOptions(manager), cancellationToken);
+                return await api.ApplyAsync(patch, ApplyOptions.CliPatch, cancellationToken);
             }
             catch (KubernetesApiException failure) when (failure.IsConflict)
             {

@@ -26,12 +26,7 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
         ResourceType.PersistentVolumeClaims,
     ];
 
-    private readonly ClusterRequester _requester = new(
-        api,
-        ClusterRequest.Replace,
-        "replacement",
-        MetadataKeys.CliReplaceManager
-    );
+    private readonly ClusterRequester _requester = new(api, ClusterRequest.Replace, "replacement");
 
     /// <summary>What the worker has recorded that it deletes; null until it has.</summary>
     private NodeReplacement? _record;

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Approvals;
@@ -37,8 +36,8 @@ internal sealed class DecisionHandler(CliServices services, IKubernetesApi api, 
                 operation.ApprovalResult,
                 services.Time.GetUtcNow() + ResourceApprover.Validity
             );
-            var patch = PatchOf(live, MetadataKeys.Approve, approval.ToString());
-            operation = Parse(await api.ApplyAsync(patch, new(MetadataKeys.ApproveManager), cancellationToken));
+            var patch = live.ToAnnotationPatch(MetadataKeys.Approve, approval.ToString());
+            operation = Parse(await api.ApplyAsync(patch, ApplyOptions.CliPatch, cancellationToken));
         }
 
         Print(operation);
@@ -53,8 +52,8 @@ internal sealed class DecisionHandler(CliServices services, IKubernetesApi api, 
         var operation = Parse(live);
         if (operation is { IsFinished: false, IsCancelable: true, IsCancelRequested: false })
         {
-            var patch = PatchOf(live, KafkaOperation.CancelAnnotation, "true");
-            operation = Parse(await api.ApplyAsync(patch, new(MetadataKeys.CancelManager), cancellationToken));
+            var patch = live.ToAnnotationPatch(KafkaOperation.CancelAnnotation, "true");
+            operation = Parse(await api.ApplyAsync(patch, ApplyOptions.CliPatch, cancellationToken));
         }
 
         Print(operation);
@@ -98,9 +97,6 @@ internal sealed class DecisionHandler(CliServices services, IKubernetesApi api, 
     private static KafkaOperation Parse(KubeObject live) =>
         KafkaOperation.Read(live)
         ?? throw new CommandException($"{live.Key} is not a valid record; inspect it with kubectl");
-
-    private static KubeObject PatchOf(KubeObject live, string annotation, string value) =>
-        live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = new JsonObject { [annotation] = value } });
 
     /// <summary>A worker may not have recorded yet that someone has deleted the resource with kubectl.</summary>
     private async Task<bool> IsBeingDeletedAsync(KafkaOperation operation, CancellationToken cancellationToken)

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Planning;
@@ -74,12 +73,8 @@ internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api,
     private async Task RequestAsync(LiveResource source, CancellationToken cancellationToken)
     {
         var now = services.Time.GetUtcNow().UtcDateTime.ToString("O", CultureInfo.InvariantCulture);
-        var annotations = new JsonObject { [MetadataKeys.ReconcileRequestedAt] = now };
-        await api.ApplyAsync(
-            source.Stored.ToApplyPatch("metadata", new JsonObject { ["annotations"] = annotations }),
-            new ApplyOptions(MetadataKeys.ReconcileManager),
-            cancellationToken
-        );
+        var patch = source.Stored.ToAnnotationPatch(MetadataKeys.ReconcileRequestedAt, now);
+        await api.ApplyAsync(patch, ApplyOptions.CliPatch, cancellationToken);
     }
 
     private async Task<ReconcileResult> WaitAsync(

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Approvals;
@@ -91,10 +90,9 @@ internal sealed class ResourceApprover(CliServices services, IKubernetesApi api,
     )
     {
         var value = new Approval(result, services.Time.GetUtcNow() + Validity).ToString();
-        var metadata = new JsonObject { ["annotations"] = new JsonObject { [MetadataKeys.Approve] = value } };
         await api.ApplyAsync(
-            live.ToApplyPatch("metadata", metadata),
-            new(MetadataKeys.ApproveManager),
+            live.ToAnnotationPatch(MetadataKeys.Approve, value),
+            ApplyOptions.CliPatch,
             cancellationToken
         );
         return new ApprovedChange(

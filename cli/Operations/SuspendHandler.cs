@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -11,8 +10,6 @@ namespace GitOpsKafka.Cli.Operations;
 /// <summary>Runs <c>suspend</c> and <c>resume</c>, which set and remove <see cref="MetadataKeys.Suspend"/>.</summary>
 internal sealed class SuspendHandler(CliConsole console, IKubernetesApi api, string format)
 {
-    private static readonly ApplyOptions Options = new(MetadataKeys.SuspendManager);
-
     public async Task<int> RunAsync(ResourceKey key, bool shouldSuspend, CancellationToken cancellationToken)
     {
         if (await new ResourceLocator(api).FindAsync(key, cancellationToken) is not { } live)
@@ -40,11 +37,7 @@ internal sealed class SuspendHandler(CliConsole console, IKubernetesApi api, str
         var isInGit = Suspension.IsAnnotatedInGit(live.Resource);
         var isChanged = Suspension.IsAnnotated(live.Resource) && !isInGit;
         if (isChanged)
-        {
-            // An apply removes only the fields of its own manager. The first apply takes the annotation from kubectl.
-            await AnnotateAsync(live.Stored, "false", cancellationToken);
             await AnnotateAsync(live.Stored, null, cancellationToken);
-        }
 
         if (!isInGit && !Suspension.IsInSpec(live.Resource))
         {
@@ -62,13 +55,8 @@ internal sealed class SuspendHandler(CliConsole console, IKubernetesApi api, str
     }
 
     /// <param name="value">Null to remove the annotation.</param>
-    private Task<KubeObject> AnnotateAsync(KubeObject stored, string? value, CancellationToken cancellationToken)
-    {
-        var metadata = new JsonObject();
-        if (value is not null)
-            metadata["annotations"] = new JsonObject { [MetadataKeys.Suspend] = value };
-        return api.ApplyAsync(stored.ToApplyPatch("metadata", metadata), Options, cancellationToken);
-    }
+    private Task<KubeObject> AnnotateAsync(KubeObject stored, string? value, CancellationToken cancellationToken) =>
+        api.ApplyAsync(stored.ToAnnotationPatch(MetadataKeys.Suspend, value), ApplyOptions.CliPatch, cancellationToken);
 
     private void Print(SuspensionDocument document, string text)
     {

@@ -18,12 +18,7 @@ namespace GitOpsKafka.Cli.Rebalance;
 /// </summary>
 internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi api)
 {
-    private readonly ClusterRequester _requester = new(
-        api,
-        ClusterRequest.Rebalance,
-        "rebalance",
-        MetadataKeys.CliManager
-    );
+    private readonly ClusterRequester _requester = new(api, ClusterRequest.Rebalance, "rebalance");
 
     /// <summary>The records that had a result before the request.</summary>
     private HashSet<ObjectKey> _earlier = [];

@@ -26,8 +26,6 @@ internal sealed class RepositoryStatusStore(
     string sourceNamespace = ResourceLocator.InstallationNamespace
 )
 {
-    private const string CliManagerPrefix = "gitopskafka-cli";
-
     private const string Consequence = "status, reconcile and the console cannot see the repository";
 
     private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(20);
@@ -122,7 +120,7 @@ internal sealed class RepositoryStatusStore(
         return managers.Contains(MetadataKeys.FieldManager)
             && managers.TrueForAll(manager =>
                 manager is MetadataKeys.FieldManager or MetadataKeys.StatusManager
-                || manager.StartsWith(CliManagerPrefix, StringComparison.Ordinal)
+                || manager.StartsWith(MetadataKeys.CliManager, StringComparison.Ordinal)
             );
     }
 
@@ -131,13 +129,10 @@ internal sealed class RepositoryStatusStore(
         // A process that does not own the ConfigMap still reports its status there, so it renews an existing heartbeat.
         if (await api.GetAsync(Key, cancellationToken) is not { } live || live.Annotation(MetadataKeys.RunBy) is null)
             return;
-        var annotations = new JsonObject
-        {
-            [MetadataKeys.RunHeartbeat] = now.UtcDateTime.ToString("O", CultureInfo.InvariantCulture),
-        };
+        var time = now.UtcDateTime.ToString("O", CultureInfo.InvariantCulture);
         await api.ApplyAsync(
-            live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = annotations }),
-            new ApplyOptions(MetadataKeys.HeartbeatManager),
+            live.ToAnnotationPatch(MetadataKeys.RunHeartbeat, time),
+            ApplyOptions.CliPatch,
             cancellationToken
         );
     }

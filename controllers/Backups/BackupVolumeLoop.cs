@@ -41,7 +41,7 @@ internal sealed class BackupVolumeLoop(IKubernetesApi kubernetes, VolumePolicyWr
         {
             var patch = ProvidedClaims.ToPatch(unlabeled, statefulSet);
             if (ProvidedClaims.IsLabeling(patch, unlabeled, statefulSet))
-                await kubernetes.ApplyAsync(patch, new ApplyOptions(MetadataKeys.RetentionManager), cancellationToken);
+                await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
         }
 
         return LoopResult.After(MissingClaimInterval);

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Clusters.Healing;
@@ -65,9 +64,8 @@ internal sealed class ClusterLossGuard(
         {
             if (claim.IsTerminating || ForeignObjects.IsForeign(claim))
                 continue;
-            var annotations = mark is null ? [] : new JsonObject { [ClusterLosses.RetainedConfig] = mark };
-            var patch = claim.ToApplyPatch("metadata", new JsonObject { ["annotations"] = annotations });
-            await kubernetes.ApplyAsync(patch, new ApplyOptions(MetadataKeys.DeletionManager), cancellationToken);
+            var patch = claim.ToAnnotationPatch(ClusterLosses.RetainedConfig, mark);
+            await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
         }
     }
 

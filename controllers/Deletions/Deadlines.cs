@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -8,19 +7,16 @@ namespace GitOpsKafka.Controllers.Deletions;
 /// <summary>Writes the annotation <see cref="MetadataKeys.DeleteAt"/>.</summary>
 internal static class Deadlines
 {
-    private static readonly ApplyOptions Options = new(MetadataKeys.DelayManager);
-
-    /// <param name="value">Null to release the annotation.</param>
+    /// <param name="value">Null to remove the annotation.</param>
     public static Task<KubeObject> SetDeadlineAsync(
         this IKubernetesApi kubernetes,
         KubeObject live,
         string? value,
         CancellationToken cancellationToken
-    )
-    {
-        var metadata = new JsonObject();
-        if (value is not null)
-            metadata["annotations"] = new JsonObject { [MetadataKeys.DeleteAt] = value };
-        return kubernetes.ApplyAsync(live.ToApplyPatch("metadata", metadata), Options, cancellationToken);
-    }
+    ) =>
+        kubernetes.ApplyAsync(
+            live.ToAnnotationPatch(MetadataKeys.DeleteAt, value),
+            ApplyOptions.WorkerPatch,
+            cancellationToken
+        );
 }

@@ -79,8 +79,6 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
     {
         if (live.Annotation(MetadataKeys.DeleteAt) is null)
             return live;
-        // A user may own the annotation. Applying another value takes it over, so that the next apply removes it.
-        await kubernetes.SetDeadlineAsync(live, "canceled", cancellationToken);
         return await kubernetes.SetDeadlineAsync(live, null, cancellationToken);
     }
 

@@ -10,8 +10,6 @@ namespace GitOpsKafka.Controllers.Deletions;
 /// <summary>Writes the mark of <see cref="ConfirmedDeletions"/>. Thread-safe.</summary>
 internal sealed class DeletionMarker(IKubernetesApi kubernetes, ILogger<DeletionMarker> logger)
 {
-    private static readonly ApplyOptions Options = new(MetadataKeys.DeletionManager);
-
     /// <summary>Marks the resource of a deletion that has passed its check, unless no finalizer needs the mark.</summary>
     /// <returns>The result of the step if the resource has changed since the check; otherwise null.</returns>
     public async Task<StepResult?> MarkAsync(DeleteRun run, CancellationToken cancellationToken)
@@ -37,7 +35,7 @@ internal sealed class DeletionMarker(IKubernetesApi kubernetes, ILogger<Deletion
         try
         {
             var patch = run.Live.ToApplyPatch("metadata", metadata);
-            run.Resource.Confirm(await kubernetes.ApplyAsync(patch, Options, cancellationToken));
+            run.Resource.Confirm(await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken));
             run.IsMarked = true;
         }
         catch (KubernetesApiException outdated) when (outdated.IsConflict)

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Karapace;
 using GitOpsKafka.Platform.Planning;
@@ -10,8 +9,6 @@ namespace GitOpsKafka.Controllers.Karapace;
 /// <summary>Adds and removes the annotation that <see cref="PendingCompatibility"/> reads. Thread-safe.</summary>
 internal sealed class PendingCompatibilityWriter(IKubernetesApi kubernetes)
 {
-    private static readonly ApplyOptions Options = new(MetadataKeys.PendingSettingsManager);
-
     /// <summary>Writes nothing if the annotation is already as requested, or if the registry is new.</summary>
     public async Task SetAsync(
         Resource resource,
@@ -25,9 +22,7 @@ internal sealed class PendingCompatibilityWriter(IKubernetesApi kubernetes)
         if (PendingCompatibility.StatefulSetOf(resource, observed) is not { } live)
             return;
 
-        var metadata = new JsonObject();
-        if (isPending)
-            metadata["annotations"] = new JsonObject { [PendingSettings.Annotation] = "true" };
-        await kubernetes.ApplyAsync(live.ToApplyPatch("metadata", metadata), Options, cancellationToken);
+        var patch = live.ToAnnotationPatch(PendingSettings.Annotation, isPending ? "true" : null);
+        await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
     }
 }

@@ -1,11 +1,9 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.LogLevels;
 
@@ -44,16 +42,10 @@ internal sealed class LogLevelRecorder(IKubernetesApi kubernetes, KubernetesEven
 
     private async Task WriteAsync(KubeObject pod, string? value, CancellationToken cancellationToken)
     {
-        var metadata = new JsonObject();
-        if (value is not null)
-            metadata["annotations"] = new JsonObject { [NodeAnnotations.LogLevels] = value };
         try
         {
-            await kubernetes.ApplyAsync(
-                pod.ToApplyPatch("metadata", metadata),
-                new ApplyOptions(MetadataKeys.LoggingManager),
-                cancellationToken
-            );
+            var patch = pod.ToAnnotationPatch(NodeAnnotations.LogLevels, value);
+            await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
         }
         catch (KubernetesApiException replaced) when (replaced.IsConflict)
         {

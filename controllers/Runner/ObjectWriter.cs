@@ -65,7 +65,7 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes, AcceptanceGuard? a
         try
         {
             await ReleaseSharedFieldsAsync(effect, cancellationToken);
-            var options = new ApplyOptions(effect.FieldManager) { Live = effect.Live };
+            var options = effect.Options with { Live = effect.Live };
             var response = await kubernetes.ApplyAsync(effect.Desired, options, cancellationToken);
             if (owner is not null)
                 acceptance?.Accept(owner, response);
@@ -84,7 +84,7 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes, AcceptanceGuard? a
         try
         {
             await ReleaseSharedFieldsAsync(effect, cancellationToken);
-            var options = new ApplyOptions(effect.FieldManager, DryRun: true) { Live = effect.Live };
+            var options = effect.Options with { DryRun = true, Live = effect.Live };
             await kubernetes.ApplyAsync(effect.Desired, options, cancellationToken);
             return true;
         }
@@ -134,8 +134,7 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes, AcceptanceGuard? a
         CancellationToken cancellationToken
     )
     {
-        var isGenerated =
-            effect.FieldManager == MetadataKeys.FieldManager && effect.Desired.Label(MetadataKeys.Cluster) is not null;
+        var isGenerated = effect.Options == Options && effect.Desired.Label(MetadataKeys.Cluster) is not null;
         if (!isGenerated || AdmissionMutations.Record(effect.Desired, response) is not { } recorded)
             return response;
         return await kubernetes.ApplyAsync(recorded, Options, cancellationToken);

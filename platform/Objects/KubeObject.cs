@@ -118,8 +118,8 @@ public sealed class KubeObject
     public DateTimeOffset? ConditionSince(string type) => FindCondition(type)?.Since;
 
     /// <summary>
-    /// Returns a partial object for server-side apply, with one field and the identity of this object. The identity
-    /// includes the UID, so the apply fails with a conflict if the object was deleted or recreated.
+    /// Returns a partial object for an apply or a merge patch, with one field and the identity of this object. The
+    /// identity includes the UID, so the write fails with a conflict if the object was deleted or recreated.
     /// </summary>
     /// <param name="field">A top-level field. If it is <c>metadata</c>, the identity is added to the value.</param>
     public KubeObject ToApplyPatch(string field, JsonObject value)
@@ -135,6 +135,10 @@ public sealed class KubeObject
         (metadata["name"], metadata["namespace"], metadata["uid"]) = (Key.Name, Key.Namespace, Uid);
         return Of(Key.Type, json);
     }
+
+    /// <summary>Returns the merge patch that sets an annotation of this object, or removes it for null.</summary>
+    public KubeObject ToAnnotationPatch(string name, string? value) =>
+        ToApplyPatch("metadata", new JsonObject { ["annotations"] = new JsonObject { [name] = value } });
 
     /// <summary>Returns a mutable copy of the JSON, with its <see cref="SharedManagedFields"/>.</summary>
     public JsonObject ToNode()

@@ -42,7 +42,7 @@ public sealed class DelayedDeletionOperation : OperationType
     {
         var cause =
             record.IsCancelRequested ? $"{record.AuthorOf(KafkaOperation.CancelAnnotation)} canceled it"
-            : live.Annotation(MetadataKeys.DeleteAt) is null or "canceled" ? $"{record.Resource} is no longer pruned"
+            : live.Annotation(MetadataKeys.DeleteAt) is null ? $"{record.Resource} is no longer pruned"
             : $"the annotation {MetadataKeys.DeleteAt} has no valid deadline";
         if (record.IsRunning)
             return new(OperationPhase.Unconfirmed, $"{cause}, but the server may have received the deletion");

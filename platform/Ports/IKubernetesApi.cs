@@ -39,7 +39,7 @@ public interface IKubernetesApi
 
     /// <summary>
     /// Creates or updates an object with server-side apply. It sets the given fields, and removes the fields that this
-    /// field manager applied earlier and now omits. Source:
+    /// field manager applied earlier and now omits. See also <see cref="ApplyOptions.IsMergePatch"/>. Source:
     /// https://kubernetes.io/docs/reference/using-api/server-side-apply/.
     /// </summary>
     /// <param name="desired">

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Ports;
 
@@ -20,7 +21,7 @@ public enum WatchEventType
     Bookmark,
 }
 
-/// <summary>The options of a server-side apply.</summary>
+/// <summary>The options of a server-side apply, or of a merge patch.</summary>
 /// <param name="FieldManager">The field manager that owns the applied fields, such as <c>gitopskafka</c>.</param>
 /// <param name="Force">
 /// Whether to take ownership of another manager's fields instead of failing with a conflict.
@@ -28,6 +29,19 @@ public enum WatchEventType
 /// <param name="DryRun">Whether to return the result without persisting it.</param>
 public sealed record ApplyOptions(string FieldManager, bool Force = true, bool DryRun = false)
 {
+    /// <summary>A merge patch of the worker or the webhook.</summary>
+    public static ApplyOptions WorkerPatch { get; } = new(MetadataKeys.WorkerManager) { IsMergePatch = true };
+
+    /// <summary>A merge patch that the CLI sends for a user.</summary>
+    public static ApplyOptions CliPatch { get; } = new(MetadataKeys.CliManager) { IsMergePatch = true };
+
+    /// <summary>
+    /// Whether the object is an RFC 7386 merge patch. It changes only the fields that it names, whoever owns them: null
+    /// removes a field, and a list replaces the live list. It fails with a conflict if the object does not exist. See
+    /// decision 0094.
+    /// </summary>
+    public bool IsMergePatch { get; private init; }
+
     /// <summary>
     /// The last known state of a GitOpsKafka resource, which may be outdated. If the apply removes a field from it,
     /// the client checks that the API server can do that. Null by default.

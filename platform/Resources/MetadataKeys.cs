@@ -24,49 +24,8 @@ public static class MetadataKeys
     /// <summary>The field manager of <c>status.accepted</c> when no other part of the status changes.</summary>
     public const string AcceptanceManager = "gitopskafka-acceptance";
 
-    /// <summary>
-    /// The field manager of the values that are set for nodes after they are scheduled or have formed a quorum.
-    /// </summary>
-    public const string NodeManager = "gitopskafka-node";
-
-    /// <summary>The field manager of the annotation of a pod whose volumes no machine can reach.</summary>
-    public const string MachineManager = "gitopskafka-machines";
-
-    /// <summary>The field manager of the owner of a pod that its StatefulSet does not control.</summary>
-    public const string PodOwnerManager = "gitopskafka-pod-owner";
-
-    /// <summary>The field manager of the restart request of a pod whose volumes or controllers have changed.</summary>
-    public const string VolumeManager = "gitopskafka-volumes";
-
-    /// <summary>The field manager of a rebalance that the worker requests.</summary>
-    public const string RebalanceManager = "gitopskafka-rebalance";
-
-    /// <summary>The field manager of the request and the record of a node's replacement.</summary>
-    public const string ReplaceManager = "gitopskafka-replace";
-
-    /// <summary>The field manager of the request to mount the volumes of a node again.</summary>
-    public const string RemountManager = "gitopskafka-remount";
-
-    /// <summary>The field manager of the request to grow volumes.</summary>
-    public const string GrowthManager = "gitopskafka-growth";
-
-    /// <summary>The field manager of the fields that protect retained volumes.</summary>
-    public const string RetentionManager = "gitopskafka-retention";
-
-    /// <summary>The field manager of the certificate annotations on pods.</summary>
-    public const string CertificateManager = "gitopskafka-certificates";
-
-    /// <summary>The field manager of the annotation of a pod that records its log levels.</summary>
-    public const string LoggingManager = "gitopskafka-logging";
-
-    /// <summary>The field manager of the annotation of a cluster that lists its managed quotas.</summary>
-    public const string QuotaManager = "gitopskafka-quotas";
-
-    /// <summary>The field manager of the <see cref="Scaling"/> annotation.</summary>
-    public const string ScalingManager = "gitopskafka-scaling";
-
-    /// <summary>The field manager of the record of a change of a cluster's security.</summary>
-    public const string SecurityManager = "gitopskafka-security";
+    /// <summary>The field manager of the merge patches of the worker and the webhook.</summary>
+    public const string WorkerManager = "gitopskafka-worker";
 
     /// <summary>The field manager of requests from the CLI. The audit log records it as the requester.</summary>
     public const string CliManager = "gitopskafka-cli";
@@ -76,75 +35,6 @@ public static class MetadataKeys
 
     /// <summary>The field manager of the objects that the CLI installs.</summary>
     public const string InstallManager = "gitopskafka-install";
-
-    /// <summary>
-    /// The field manager of <see cref="Suspend"/>. Each request of the CLI has its own manager, because an apply
-    /// removes the other fields of the same manager.
-    /// </summary>
-    public const string SuspendManager = "gitopskafka-cli-suspend";
-
-    /// <summary>The field manager of the CLI's approval of an operation.</summary>
-    public const string ApproveManager = "gitopskafka-cli-approve";
-
-    /// <summary>The field manager of the CLI's cancellation of an operation.</summary>
-    public const string CancelManager = "gitopskafka-cli-cancel";
-
-    /// <summary>The field manager of <see cref="ReconcileRequestedAt"/>.</summary>
-    public const string ReconcileManager = "gitopskafka-cli-reconcile";
-
-    /// <summary>The field manager of the CLI's request to replace a node.</summary>
-    public const string CliReplaceManager = "gitopskafka-cli-replace";
-
-    /// <summary>The field manager of the number of brokers that can be evicted while replicas catch up.</summary>
-    public const string EvictionManager = "gitopskafka-evictions";
-
-    /// <summary>The field manager of the annotation that lists the configuration that Kafka rejected.</summary>
-    public const string ValidationManager = "gitopskafka-validation";
-
-    /// <summary>The field manager of the annotation that marks an incomplete configuration change.</summary>
-    public const string PendingSettingsManager = "gitopskafka-pending-config";
-
-    /// <summary>The field manager of the mark of a confirmed deletion.</summary>
-    public const string DeletionManager = "gitopskafka-deletion";
-
-    /// <summary>The field manager of <see cref="DeleteAt"/>.</summary>
-    public const string DelayManager = "gitopskafka-deletion-delay";
-
-    /// <summary>The field manager of the webhook through which reviews reach the audit log.</summary>
-    public const string AuditManager = "gitopskafka-audit";
-
-    /// <summary>
-    /// The field managers that write without any user action, which are all of the above except those of the CLI.
-    /// </summary>
-    public static ImmutableArray<string> AutomatedManagers { get; } =
-    [
-        FieldManager,
-        UnmanagedResourceManager,
-        StatusManager,
-        BlockManager,
-        RejectionManager,
-        AcceptanceManager,
-        NodeManager,
-        MachineManager,
-        PodOwnerManager,
-        VolumeManager,
-        RebalanceManager,
-        ReplaceManager,
-        RemountManager,
-        GrowthManager,
-        RetentionManager,
-        CertificateManager,
-        LoggingManager,
-        QuotaManager,
-        ScalingManager,
-        SecurityManager,
-        EvictionManager,
-        ValidationManager,
-        PendingSettingsManager,
-        DeletionManager,
-        DelayManager,
-        AuditManager,
-    ];
 
     /// <summary>The prefix of the labels and annotations that GitOpsKafka defines.</summary>
     public const string Prefix = "gitopskafka.io/";
@@ -282,9 +172,6 @@ public static class MetadataKeys
     /// <summary>The annotation with the last time at which a <c>gitopskafka run</c> process was running.</summary>
     public const string RunHeartbeat = Prefix + "run-heartbeat";
 
-    /// <summary>The field manager of <see cref="RunHeartbeat"/>.</summary>
-    public const string HeartbeatManager = "gitopskafka-cli-run";
-
     /// <summary>
     /// The finalizer that delays the deletion of a KafkaCluster until its nodes have shut down in order, and of a
     /// KafkaUser or KafkaConnector until it has been removed from Kafka.
@@ -320,6 +207,15 @@ public static class MetadataKeys
     public const string Pool = Prefix + "pool";
 
     private const int MaxLabelValueLength = 63;
+
+    /// <summary>
+    /// Returns whether a field manager writes without any user action. The prefix decides, because stored objects also
+    /// have the field managers of the release that wrote them.
+    /// </summary>
+    public static bool IsAutomated(string? manager) =>
+        manager is not (null or SetupManager or InstallManager)
+        && (manager == FieldManager || manager.StartsWith($"{FieldManager}-", StringComparison.Ordinal))
+        && !manager.StartsWith(CliManager, StringComparison.Ordinal);
 
     /// <summary>Returns the SHA of the commit that last changed a live resource; null if no commit has.</summary>
     public static string? LastChangeOf(KubeObject live) => live.Annotation(ChangedIn) ?? live.Annotation(Commit);

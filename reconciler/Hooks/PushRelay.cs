@@ -5,6 +5,7 @@ using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Loop;
 using Microsoft.Extensions.Options;
 
@@ -64,7 +65,7 @@ internal sealed class PushRelay(
             InstallationObjects.RequireState(live);
             await kubernetes.ApplyAsync(
                 Preconditions.Pin(lease, live),
-                new ApplyOptions(Lease.FieldManager),
+                new ApplyOptions(MetadataKeys.FieldManager),
                 cancellationToken
             );
         }

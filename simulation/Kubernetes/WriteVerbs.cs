@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
@@ -97,9 +98,12 @@ internal sealed class WriteVerbs(
         var key = desired.Key;
         if (key.Namespace.Length == 0 && !KindTraits.IsClusterScoped(key.Type))
             throw ApiErrors.BadRequest("an empty namespace may not be set during creation");
+        var request = new WriteRequest(options.FieldManager, "", user, options.DryRun);
+        if (options.IsMergePatch)
+            return Merge(desired, request);
         var traits = KindTraits.Of(key.Type);
         var config = ApplyConfigs.ForMainResource(desired, traits);
-        var applied = writer.Write(key, new WriteRequest(options.FieldManager, "", user, options.DryRun), live =>
+        var applied = writer.Write(key, request, live =>
         {
             ApplyConfigs.CheckPreconditions(desired, live?.Object);
             return ApplyConfig(live, config, options, "", traits);
@@ -133,6 +137,26 @@ internal sealed class WriteVerbs(
         var isDeleted = writer.Delete(key, uid, request, orphanDependents);
         garbageCollector.ScheduleCollection();
         return isDeleted;
+    }
+
+    /// <summary>Reports a missing object as the client does. The API server stores no empty map in the metadata.</summary>
+    private KubeObject Merge(KubeObject patch, WriteRequest request)
+    {
+        try
+        {
+            return Replace(patch.Key, request, live =>
+            {
+                JsonMergePatch.Apply(live, patch.ToNode());
+                var metadata = live.GetOrAddObject("metadata");
+                foreach (var map in metadata.Where(field => field.Value is JsonObject { Count: 0 }).ToList())
+                    metadata.Remove(map.Key);
+                return live;
+            });
+        }
+        catch (KubernetesApiException missing) when (missing.Status == HttpStatusCode.NotFound)
+        {
+            throw ApiErrors.Conflict(patch.Key, "the object was deleted");
+        }
     }
 
     private ObjectDraft ApplyConfig(

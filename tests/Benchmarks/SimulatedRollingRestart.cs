@@ -132,7 +132,7 @@ internal sealed class SimulatedRollingRestart
                         },
                     },
                 },
-                MetadataKeys.NodeManager,
+                MetadataKeys.WorkerManager,
                 default
             );
         }

@@ -18,7 +18,7 @@ internal static class DecisionRecords
     public static IEnumerable<JsonObject> RecordUser(ReviewRequest request) =>
         from decision in Annotations
         where request is { Operation: Operation.Update, SubResource: "" }
-        where !MetadataKeys.AutomatedManagers.Contains(request.FieldManager)
+        where !MetadataKeys.IsAutomated(request.FieldManager)
         let user = UserOf(request, decision)
         where user is not null
         let name = Decisions.UserAnnotationOf(decision).Replace("/", "~1", StringComparison.Ordinal)

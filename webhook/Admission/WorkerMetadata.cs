@@ -49,7 +49,7 @@ internal static class WorkerMetadata
         if (
             request is not { Operation: Operation.Create or Operation.Update, SubResource: "", KnownKind: { } kind }
             || TextAt(request.Object, "metadata", "labels", MetadataKeys.Source) is not null
-            || MetadataKeys.AutomatedManagers.Contains(request.FieldManager)
+            || MetadataKeys.IsAutomated(request.FieldManager)
         )
             return [];
         return
@@ -73,7 +73,7 @@ internal static class WorkerMetadata
     /// </summary>
     public static IEnumerable<JsonObject> RestoreSpec(ReviewRequest request)
     {
-        if (MetadataKeys.AutomatedManagers.Contains(request.FieldManager) || FindDroppedSpec(request) is not { } spec)
+        if (MetadataKeys.IsAutomated(request.FieldManager) || FindDroppedSpec(request) is not { } spec)
             yield break;
         var name = MetadataKeys.AppliedSpec.Replace("/", "~1", StringComparison.Ordinal);
         var hasMap = request.Object.At("metadata", "annotations") is { ValueKind: JsonValueKind.Object };
@@ -171,7 +171,7 @@ internal static class WorkerMetadata
     /// <returns>The details of the denials.</returns>
     private static IEnumerable<string> FindManagers(ReviewRequest request)
     {
-        if (MetadataKeys.AutomatedManagers.Contains(request.FieldManager))
+        if (MetadataKeys.IsAutomated(request.FieldManager))
             return [DescribeManager(request.FieldManager)];
         var owned = OwnedFieldsOf(request.Object).ToList();
         if (owned.Count == 0)
@@ -208,7 +208,7 @@ internal static class WorkerMetadata
     private static IEnumerable<(string Manager, string? Operation, string Path)> OwnedFieldsOf(JsonElement resource) =>
         from entry in resource.At("metadata", "managedFields").Items()
         let manager = TextAt(entry, "manager") ?? ""
-        where MetadataKeys.AutomatedManagers.Contains(manager)
+        where MetadataKeys.IsAutomated(manager)
         where !OwnsOnlyStatus(entry)
         let operation = TextAt(entry, "operation")
         from path in PathsOf(entry.At("fieldsV1"), "")

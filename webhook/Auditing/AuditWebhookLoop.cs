@@ -3,7 +3,6 @@ using System.Text;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Webhook.Auditing;
@@ -65,8 +64,8 @@ internal sealed class AuditWebhookLoop(
         var desired = AuditWebhookEntry.Render(validating, token);
         if (!JsonNode.DeepEquals(current, desired))
             await kubernetes.ApplyAsync(
-                WithEntry(live!, desired),
-                new ApplyOptions(MetadataKeys.AuditManager),
+                WithEntry(live!, webhooks, desired),
+                ApplyOptions.WorkerPatch,
                 cancellationToken
             );
         return null;
@@ -111,16 +110,15 @@ internal sealed class AuditWebhookLoop(
     private static JsonNode? Find(JsonArray webhooks, string name) =>
         webhooks.FirstOrDefault(webhook => webhook?["name"]?.ToString() == name);
 
-    /// <summary>Server-side apply merges the webhooks by name. The version makes a concurrent write fail.</summary>
-    private static KubeObject WithEntry(KubeObject live, JsonObject entry) =>
-        KubeObject.Of(
-            live.Key.Type,
-            new JsonObject
-            {
-                ["apiVersion"] = live.Key.Type.ApiVersion,
-                ["kind"] = live.Key.Type.Kind,
-                ["metadata"] = new JsonObject { ["name"] = live.Key.Name, ["resourceVersion"] = live.ResourceVersion },
-                ["webhooks"] = new JsonArray(entry),
-            }
-        );
+    /// <summary>The patch replaces all webhooks. The version makes a concurrent write fail.</summary>
+    private static KubeObject WithEntry(KubeObject live, JsonArray webhooks, JsonObject entry)
+    {
+        var others = webhooks.Where(webhook => webhook?["name"]?.ToString() != AuditWebhookEntry.Name);
+        var patch = new JsonObject
+        {
+            ["metadata"] = new JsonObject { ["name"] = live.Key.Name, ["resourceVersion"] = live.ResourceVersion },
+            ["webhooks"] = new JsonArray([.. others.Select(webhook => webhook?.DeepClone()), entry]),
+        };
+        return KubeObject.Of(live.Key.Type, patch);
+    }
 }

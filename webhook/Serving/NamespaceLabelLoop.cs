@@ -26,8 +26,6 @@ internal sealed class NamespaceLabelLoop(
     /// <summary>How often the namespaces are read although no PVC has changed, because a tool can drop a label.</summary>
     private static readonly TimeSpan ResyncInterval = TimeSpan.FromSeconds(30);
 
-    private static readonly ApplyOptions Options = new(MetadataKeys.RetentionManager);
-
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         HashSet<string>? last = null;
@@ -94,9 +92,8 @@ internal sealed class NamespaceLabelLoop(
         var live = await kubernetes.GetAsync(new ObjectKey(ResourceType.Namespaces, "", name), cancellationToken);
         if (live is null || isGuarded == (live.Label(MetadataKeys.RetainedVolumes) == "true"))
             return;
-        var metadata = new JsonObject();
-        if (isGuarded)
-            metadata["labels"] = new JsonObject { [MetadataKeys.RetainedVolumes] = "true" };
-        await kubernetes.ApplyAsync(live.ToApplyPatch("metadata", metadata), Options, cancellationToken);
+        var labels = new JsonObject { [MetadataKeys.RetainedVolumes] = isGuarded ? "true" : null };
+        var patch = live.ToApplyPatch("metadata", new JsonObject { ["labels"] = labels });
+        await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
     }
 }

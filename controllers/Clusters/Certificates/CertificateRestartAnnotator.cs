@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -21,8 +20,6 @@ internal sealed class CertificateRestartAnnotator(
 {
     public const string Reason = "the certificate it was started with";
 
-    private static readonly ApplyOptions Options = new(MetadataKeys.CertificateManager);
-
     /// <param name="pods">The names of the pods that must restart.</param>
     /// <param name="observed">Contains the pods.</param>
     public async Task AnnotateAsync(
@@ -39,14 +36,8 @@ internal sealed class CertificateRestartAnnotator(
                 || pod.Annotation(NodeAnnotations.RestartReason) is not null
             )
                 continue;
-            await kubernetes.ApplyAsync(
-                pod.ToApplyPatch(
-                    "metadata",
-                    new JsonObject { ["annotations"] = new JsonObject { [NodeAnnotations.RestartReason] = Reason } }
-                ),
-                Options,
-                cancellationToken
-            );
+            var patch = pod.ToAnnotationPatch(NodeAnnotations.RestartReason, Reason);
+            await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
             logger.CertificateRestartRequested(name, cluster);
         }
     }

@@ -1,15 +1,11 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Clusters.Configuration;
 
 /// <summary>Adds and removes the annotation that <see cref="PendingSettings"/> reads. Thread-safe.</summary>
 internal sealed class PendingSettingsWriter(IKubernetesApi kubernetes)
 {
-    private static readonly ApplyOptions Options = new(MetadataKeys.PendingSettingsManager);
-
     /// <summary>Writes nothing if the annotation is already as requested.</summary>
     public async Task SetAsync(
         ClusterRun run,
@@ -26,9 +22,7 @@ internal sealed class PendingSettingsWriter(IKubernetesApi kubernetes)
             return;
         }
 
-        var metadata = new JsonObject();
-        if (isPending)
-            metadata["annotations"] = new JsonObject { [PendingSettings.Annotation] = "true" };
-        await kubernetes.ApplyAsync(live.ToApplyPatch("metadata", metadata), Options, cancellationToken);
+        var patch = live.ToAnnotationPatch(PendingSettings.Annotation, isPending ? "true" : null);
+        await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
     }
 }

@@ -112,8 +112,8 @@ internal sealed class QuotaWriter(IKafkaAdminProvider kafka, IKubernetesApi kube
         ViewEquality.AreEqual(ManagedQuotas.Of(live), states)
             ? live
             : await kubernetes.ApplyAsync(
-                live.ToApplyPatch("metadata", ManagedQuotas.ToMetadata(states)),
-                new ApplyOptions(MetadataKeys.QuotaManager),
+                ManagedQuotas.ToPatch(live, states),
+                ApplyOptions.WorkerPatch,
                 cancellationToken
             );
 }

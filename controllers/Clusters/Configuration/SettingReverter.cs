@@ -1,11 +1,9 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Clusters.Configuration;
 
@@ -19,9 +17,6 @@ internal sealed class SettingReverter(IKubernetesApi kubernetes, KubernetesEvent
     private const int InvalidConfig = 40;
     private const int InvalidRequest = 42;
     private const int PolicyViolation = 44;
-
-    /// <summary>Uses a separate field manager, so that applying the ConfigMap leaves the annotation in place.</summary>
-    private static readonly ApplyOptions AnnotationOptions = new(MetadataKeys.ValidationManager);
 
     /// <summary>Returns whether Kafka rejected the values, as opposed to the caller or the request version.</summary>
     public static bool IsRejection(ServerApiException exception) =>
@@ -72,9 +67,7 @@ internal sealed class SettingReverter(IKubernetesApi kubernetes, KubernetesEvent
         var live = SettingFiles.BrokerConfigMap(run.Cluster, snapshot.Observed);
         if (live is null || (live.Annotation(SettingFiles.RejectedAnnotation) ?? "") == lines)
             return;
-        var metadata = new JsonObject();
-        if (lines.Length > 0)
-            metadata["annotations"] = new JsonObject { [SettingFiles.RejectedAnnotation] = lines };
-        await kubernetes.ApplyAsync(live.ToApplyPatch("metadata", metadata), AnnotationOptions, cancellationToken);
+        var patch = live.ToAnnotationPatch(SettingFiles.RejectedAnnotation, lines.Length > 0 ? lines : null);
+        await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
     }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
@@ -26,13 +25,10 @@ internal sealed class StrandedPodLoop(IKubernetesApi kubernetes, FailureObserver
             var cause = await observer.FindStrandingAsync(PodProblems.PvcsOf(pod, item.Observed), cancellationToken);
             if (cause == pod.Annotation(PodProblems.StrandedAnnotation))
                 continue;
-            var metadata = new JsonObject();
-            if (cause is not null)
-                metadata["annotations"] = new JsonObject { [PodProblems.StrandedAnnotation] = cause };
             try
             {
-                var options = new ApplyOptions(MetadataKeys.MachineManager);
-                await kubernetes.ApplyAsync(pod.ToApplyPatch("metadata", metadata), options, cancellationToken);
+                var patch = pod.ToAnnotationPatch(PodProblems.StrandedAnnotation, cause);
+                await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
             }
             catch (KubernetesApiException failure) when (failure.IsConflict)
             {

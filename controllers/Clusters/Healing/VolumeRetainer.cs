@@ -92,7 +92,7 @@ internal sealed class VolumeRetainer(IKubernetesApi kubernetes, FailureObserver 
                 )
                     continue;
                 var patch = volume.ToApplyPatch("spec", new JsonObject { [Policy] = "Retain" });
-                await kubernetes.ApplyAsync(patch, new ApplyOptions(MetadataKeys.ReplaceManager), cancellationToken);
+                await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
                 run.CompletedSteps.Add($"retain PersistentVolume {volume.Key.Name} of PVC {pvc.Key.Name}");
             }
             return null;

@@ -3,7 +3,6 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.Clusters.Nodes;
@@ -11,17 +10,11 @@ namespace GitOpsKafka.Controllers.Clusters.Nodes;
 /// <summary>Annotates a pod with the values that <see cref="MissingPodAnnotations"/> lists.</summary>
 internal sealed class NodeFactsWriter(IKubernetesApi kubernetes, TimeProvider time, ILogger<NodeFactsWriter> logger)
 {
-    /// <summary>
-    /// Uses a different field manager than the objects from Git, so that an apply by one manager does not remove the
-    /// annotations of the other.
-    /// </summary>
-    private static readonly ApplyOptions Options = new(MetadataKeys.NodeManager);
-
     private readonly MessageDeduplicator _missingRacks = new(time);
 
     /// <summary>Records for the controllers that their quorum has formed.</summary>
     public Task RecordFormedQuorumAsync(KubeObject formed, CancellationToken cancellationToken) =>
-        kubernetes.ApplyAsync(formed, Options, cancellationToken);
+        kubernetes.ApplyAsync(formed, ApplyOptions.WorkerPatch, cancellationToken);
 
     /// <returns>
     /// False if the Kubernetes node has no rack label. The pod keeps waiting, and the caller must retry.
@@ -42,16 +35,15 @@ internal sealed class NodeFactsWriter(IKubernetesApi kubernetes, TimeProvider ti
         if (annotations.Count > 0)
             await kubernetes.ApplyAsync(
                 missing.Pod.ToApplyPatch("metadata", new JsonObject { ["annotations"] = annotations }),
-                Options,
+                ApplyOptions.WorkerPatch,
                 cancellationToken
             );
         return missing.TopologyKey is null || annotations.ContainsKey(NodeRuntimeAnnotations.Rack);
 
-        // Keep the existing value, because server-side apply removes a field that this manager set earlier and now
-        // omits.
-        void SetAnnotation(string name, string? newValue)
+        // A null would remove the annotation.
+        void SetAnnotation(string name, string? value)
         {
-            if ((newValue ?? missing.Pod.Annotation(name)) is { } value)
+            if (value is not null)
                 annotations[name] = value;
         }
     }

@@ -2,7 +2,6 @@ using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Clusters.Nodes;
 
@@ -31,6 +30,6 @@ internal sealed class PodOwnerWriter(IKubernetesApi kubernetes)
     public async Task ApplyAsync(IEnumerable<KubeObject> patches, CancellationToken cancellationToken)
     {
         foreach (var patch in patches)
-            await kubernetes.ApplyAsync(patch, new ApplyOptions(MetadataKeys.PodOwnerManager), cancellationToken);
+            await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
     }
 }

@@ -45,7 +45,7 @@ internal sealed class RestoredClaimLoop(IKubernetesApi kubernetes) : ClusterLoop
         )
             await kubernetes.ApplyAsync(
                 RestoredClaims.ToPatch(claim, cluster.Key.Name),
-                new ApplyOptions(MetadataKeys.VolumeManager),
+                ApplyOptions.WorkerPatch,
                 cancellationToken
             );
         handled.UnionWith(mounts);

@@ -5,7 +5,6 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Clusters.Nodes;
 
@@ -14,8 +13,6 @@ internal sealed class VolumePolicyWriter(IKubernetesApi kubernetes, KubernetesEv
 {
     /// <summary>The worker does not watch PersistentVolumes, so it reads each one again after this time.</summary>
     private static readonly TimeSpan CheckInterval = TimeSpan.FromHours(1);
-
-    private static readonly ApplyOptions Options = new(MetadataKeys.RetentionManager);
 
     /// <param name="item">The item of the calling loop, which holds the state.</param>
     public async Task<LoopResult> ReconcileAsync(
@@ -59,7 +56,7 @@ internal sealed class VolumePolicyWriter(IKubernetesApi kubernetes, KubernetesEv
                 await kubernetes.GetAsync(key, cancellationToken) is { } volume
                 && RetainedVolumes.ToPatch(volume, policy) is { } patch
             )
-                await kubernetes.ApplyAsync(patch, Options, cancellationToken);
+                await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
         }
         catch (KubernetesApiException denial) when (denial.Status == HttpStatusCode.Forbidden)
         {

@@ -48,7 +48,7 @@ internal sealed class ClusterOperations(OperationStore store, ClusterRequestWrit
             if (record is null && HasLeftovers(request, live, observed))
             {
                 var names = request.FindLeftovers(live, ended: null);
-                await requests.RemoveAsync(live, request, names, isCompleted: false, cancellationToken);
+                await requests.RemoveAsync(live, names, isCompleted: false, cancellationToken);
                 return true;
             }
         }
@@ -86,7 +86,7 @@ internal sealed class ClusterOperations(OperationStore store, ClusterRequestWrit
             else if (!CanBeRecorded)
             {
                 ImmutableArray<string> names = [request.Annotation, request.ReasonAnnotation];
-                await requests.RemoveAsync(live, request, names, isCompleted: false, cancellationToken);
+                await requests.RemoveAsync(live, names, isCompleted: false, cancellationToken);
             }
         }
         catch (KubernetesApiException outdated) when (outdated.IsConflict)
@@ -114,7 +114,7 @@ internal sealed class ClusterOperations(OperationStore store, ClusterRequestWrit
             }
 
             var isCompleted = result.Phase == OperationPhase.Succeeded;
-            await requests.RemoveAsync(live, request, names, isCompleted, cancellationToken);
+            await requests.RemoveAsync(live, names, isCompleted, cancellationToken);
         }
 
         await operation.FinishAsync(result, state, cancellationToken);

@@ -21,7 +21,7 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes)
         ClusterRequest request,
         AutomaticRequest automatic,
         CancellationToken cancellationToken
-    ) => TryApplyAsync(live, request, AnnotationsOf(request, automatic), cancellationToken);
+    ) => TryApplyAsync(live, AnnotationsOf(request, automatic), cancellationToken);
 
     /// <summary>Stores what a replacement is about to delete.</summary>
     /// <returns>False if the cluster has changed, so that the request may be gone.</returns>
@@ -30,17 +30,16 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes)
         var request = ClusterRequest.Replace;
         var annotations = request.FindAutomatic(live) is { } automatic ? AnnotationsOf(request, automatic) : [];
         annotations[NodeReplacement.Annotation] = JsonSerializer.Serialize(replacement, ResourceJson.Options);
-        return TryApplyAsync(live, request, annotations, cancellationToken);
+        return TryApplyAsync(live, annotations, cancellationToken);
     }
 
     /// <summary>
-    /// Removes annotations. Only their owner can do that, so a first write takes them over with another value. The
-    /// empty value also shows a watcher of the cluster that the request was completed.
+    /// Removes annotations. A first write shows a watcher of the cluster how the request has ended: the empty value
+    /// means that it was completed.
     /// </summary>
     /// <exception cref="KubernetesApiException">A conflict shows that the cluster has changed.</exception>
     public async Task RemoveAsync(
         KubeObject live,
-        ClusterRequest request,
         ImmutableArray<string> names,
         bool isCompleted,
         CancellationToken cancellationToken
@@ -52,8 +51,9 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes)
         foreach (var name in names.Where(name => ClusterRequest.IsRequest(live.Annotation(name))))
             annotations[name] = isCompleted ? "" : ClusterRequest.Canceled;
         if (annotations.Count > 0)
-            live = await ApplyAsync(live, request, annotations, cancellationToken);
-        await ApplyAsync(live, request, annotations: null, cancellationToken);
+            live = await ApplyAsync(live, annotations, cancellationToken);
+        var removals = names.Select(name => KeyValuePair.Create(name, (JsonNode?)null));
+        await ApplyAsync(live, new JsonObject(removals), cancellationToken);
     }
 
     private static JsonObject AnnotationsOf(ClusterRequest request, AutomaticRequest automatic) =>
@@ -63,16 +63,11 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes)
             [request.ReasonAnnotation] = JsonSerializer.Serialize(automatic, ResourceJson.Options),
         };
 
-    private async Task<bool> TryApplyAsync(
-        KubeObject live,
-        ClusterRequest request,
-        JsonObject annotations,
-        CancellationToken cancellationToken
-    )
+    private async Task<bool> TryApplyAsync(KubeObject live, JsonObject annotations, CancellationToken cancellationToken)
     {
         try
         {
-            await ApplyAsync(live, request, annotations, cancellationToken);
+            await ApplyAsync(live, annotations, cancellationToken);
             return true;
         }
         catch (KubernetesApiException failure) when (failure.IsConflict)
@@ -81,19 +76,12 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes)
         }
     }
 
-    private Task<KubeObject> ApplyAsync(
-        KubeObject live,
-        ClusterRequest request,
-        JsonObject? annotations,
-        CancellationToken cancellationToken
-    )
+    private Task<KubeObject> ApplyAsync(KubeObject live, JsonObject annotations, CancellationToken cancellationToken)
     {
-        var metadata = new JsonObject { ["resourceVersion"] = live.ResourceVersion };
-        if (annotations is not null)
-            metadata["annotations"] = annotations;
+        var metadata = new JsonObject { ["resourceVersion"] = live.ResourceVersion, ["annotations"] = annotations };
         return kubernetes.ApplyAsync(
             live.ToApplyPatch("metadata", metadata),
-            new ApplyOptions(request.Manager),
+            ApplyOptions.WorkerPatch,
             cancellationToken
         );
     }

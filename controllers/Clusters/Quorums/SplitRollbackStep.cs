@@ -5,7 +5,6 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Clusters.Quorums;
 
@@ -37,7 +36,7 @@ internal sealed class SplitRollbackStep(
         )
         {
             var patch = running.ToApplyPatch("spec", new JsonObject { ["replicas"] = 0 });
-            await kubernetes.ApplyAsync(patch, new(MetadataKeys.VolumeManager), cancellationToken);
+            await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
         }
 
         if (Find(ResourceType.Pods).Any())

@@ -1,8 +1,6 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Clusters.Rolling;
 
@@ -12,8 +10,7 @@ internal sealed class RestartRequester(IKubernetesApi kubernetes)
     /// <param name="reason">A phrase that follows "because of".</param>
     public Task RequestAsync(KubeObject pod, string reason, CancellationToken cancellationToken)
     {
-        var annotations = new JsonObject { [NodeAnnotations.RestartReason] = reason };
-        var patch = pod.ToApplyPatch("metadata", new JsonObject { ["annotations"] = annotations });
-        return kubernetes.ApplyAsync(patch, new ApplyOptions(MetadataKeys.VolumeManager), cancellationToken);
+        var patch = pod.ToAnnotationPatch(NodeAnnotations.RestartReason, reason);
+        return kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
     }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Ports;
@@ -9,8 +8,6 @@ namespace GitOpsKafka.Controllers.Clusters.Security;
 /// <summary>Writes the <see cref="SecurityRecord"/> of a cluster. Thread-safe.</summary>
 internal sealed class SecurityWriter(IKubernetesApi kubernetes, OutcomeReporter reporter, TimeProvider time)
 {
-    private static readonly ApplyOptions Options = new(MetadataKeys.SecurityManager);
-
     /// <summary>Reports the phase before it begins, so that a crash leaves none out of the audit log.</summary>
     public Task<ClusterStepResult> EnterAsync(
         ClusterRun run,
@@ -20,12 +17,12 @@ internal sealed class SecurityWriter(IKubernetesApi kubernetes, OutcomeReporter 
     )
     {
         var now = DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
-        var annotations = new JsonObject { [MetadataKeys.Security] = (record with { Since = now }).Serialize() };
+        var value = (record with { Since = now }).Serialize();
 
         // Each phase has its own rolling restart.
         (run.SettledAt, run.IsLeaderElectionDone) = (null, false);
         var step = $"enter the security phase {record.Phase}";
-        return WriteAsync(run, snapshot, step, new JsonObject { ["annotations"] = annotations }, cancellationToken);
+        return WriteAsync(run, snapshot, step, value, cancellationToken);
     }
 
     public Task<ClusterStepResult> AdvanceAsync(
@@ -45,20 +42,27 @@ internal sealed class SecurityWriter(IKubernetesApi kubernetes, OutcomeReporter 
                 },
                 cancellationToken
             )
-            : WriteAsync(run, snapshot, $"complete the security phase {conversion.Target}", [], cancellationToken);
+            : WriteAsync(
+                run,
+                snapshot,
+                $"complete the security phase {conversion.Target}",
+                value: null,
+                cancellationToken
+            );
 
     private async Task<ClusterStepResult> WriteAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
         string step,
-        JsonObject metadata,
+        string? value,
         CancellationToken cancellationToken
     )
     {
         var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
         var (done, total) = run.Restarts.EndPhase(snapshot);
         await reporter.ReportProgressAsync(run.Request, live, step, done, total, cancellationToken);
-        await kubernetes.ApplyAsync(live.ToApplyPatch("metadata", metadata), Options, cancellationToken);
+        var patch = live.ToAnnotationPatch(MetadataKeys.Security, value);
+        await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
         run.CompletedSteps.Add(step);
         return new ClusterStepResult.Replan();
     }

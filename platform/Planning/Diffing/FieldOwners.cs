@@ -12,7 +12,7 @@ namespace GitOpsKafka.Platform.Planning.Diffing;
 public static class FieldOwners
 {
     /// <summary>
-    /// Returns the field managers, other than <see cref="MetadataKeys.AutomatedManagers"/>, that own any of the fields.
+    /// Returns the field managers that own any of the fields, except for <see cref="MetadataKeys.IsAutomated"/> ones.
     /// The result is distinct, and sorted by manager and operation. It is empty if no owner can be identified, as for a
     /// field that was removed.
     /// </summary>
@@ -43,9 +43,7 @@ public static class FieldOwners
         [
             .. ManagedFields
                 .WithTimes(live)
-                .Where(entry =>
-                    !MetadataKeys.AutomatedManagers.Any(manager => ManagedFields.HasManager(entry, manager))
-                )
+                .Where(entry => !MetadataKeys.IsAutomated(Text(entry, "manager"u8)))
                 .Where(entry => string.CompareOrdinal(Text(entry, "time"u8), since) >= 0)
                 .Where(entry => paths.Exists(path => OwnedPaths.Overlap(entry, live.Key.Type, path)))
                 .Select(entry => new FieldOwner(Text(entry, "manager"u8), Text(entry, "operation"u8)))

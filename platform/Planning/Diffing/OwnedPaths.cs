@@ -26,7 +26,8 @@ internal static class OwnedPaths
             var (step, next) = ParseStep(child.Name, context, isOwnKind);
             if (step is null)
                 continue;
-            if (ManagedFields.IsLeaf(child.Value))
+            // A patch that creates the map of annotations keeps it after losing its keys, and owns no other key.
+            if (ManagedFields.IsLeaf(child.Value) && next != FieldContext.LabelsOrAnnotations)
                 yield return path + step;
             foreach (var leaf in LeafPaths(child.Value, path + step, next, isOwnKind))
                 yield return leaf;

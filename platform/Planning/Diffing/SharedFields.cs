@@ -31,7 +31,7 @@ public static class SharedFields
             if (
                 entry["fieldsV1"] is JsonObject theirs
                 && theirs.ContainsKey("f:spec")
-                && !MetadataKeys.AutomatedManagers.Contains((string?)entry["manager"] ?? "")
+                && !MetadataKeys.IsAutomated((string?)entry["manager"])
             )
                 hasChanged |= Remove(theirs, ours, kept, isUpdate: (string?)entry["operation"] == "Update");
         }

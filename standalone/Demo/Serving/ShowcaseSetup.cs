@@ -102,7 +102,7 @@ internal sealed class ShowcaseSetup(
         var topic = ResourceKinds.ObjectOf(Showcase.Topic("notifications.v1"));
         var annotations = new JsonObject { [MetadataKeys.Suspend] = "true" };
         var suspension = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
-        await platform.Simulated.PatchAsync(topic, suspension, MetadataKeys.SuspendManager, cancellationToken);
+        await platform.Simulated.PatchAsync(topic, suspension, MetadataKeys.CliManager, cancellationToken);
         await platform.EditRetentionAsync(topic, TimeSpan.FromDays(3), cancellationToken);
     }
 

@@ -315,7 +315,7 @@ public sealed class WithdrawnWorkTests
                 ["annotations"] = new JsonObject { [MetadataKeys.Suspend] = isSuspended ? "true" : "false" },
             },
         };
-        var options = new ApplyOptions(MetadataKeys.SuspendManager);
+        var options = ApplyOptions.CliPatch;
         await group.Platform.Environment.Kubernetes.ApplyAsync(KubeObject.Of(key.Type, json), options, default);
         await group.Platform.WaitAsync(TimeSpan.FromSeconds(2));
     }

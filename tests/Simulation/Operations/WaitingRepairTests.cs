@@ -46,11 +46,10 @@ public sealed class WaitingRepairTests
             await cluster.WaitUntilAsync(() => cluster.Pod("brokers-1")?.Uid != pod.Uid);
         });
 
-    /// <summary>Uses a field manager of its own, so that the other annotations stay.</summary>
     private static async Task SuspendAsync(OperatedCluster cluster, string value)
     {
         var metadata = new JsonObject { ["annotations"] = new JsonObject { [MetadataKeys.Suspend] = value } };
-        var options = new ApplyOptions(MetadataKeys.SuspendManager);
+        var options = ApplyOptions.CliPatch;
         await cluster.Kubernetes.ApplyAsync(cluster.Live.ToApplyPatch("metadata", metadata), options, default);
     }
 }

@@ -1,6 +1,6 @@
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Support.Histories;
 
@@ -23,13 +23,11 @@ internal sealed class CheckedKubernetes(
         // The marks that protect a retained PVC outlast the changes of its resource.
         var isMark =
             desired.Key.Type == ResourceType.PersistentVolumeClaims
-            && options.FieldManager is MetadataKeys.DeletionManager or MetadataKeys.RetentionManager
+            && options.IsMergePatch
+            && desired.Label(RestoredClaims.Label) is null
             && desired.At("spec") is null;
-        if (
-            !isMark
-            && options.FieldManager != MetadataKeys.EvictionManager
-            && desired.Key.Type != ResourceType.KafkaOperations
-        )
+        var isEvictionHold = desired.Key.Type == ResourceType.PodDisruptionBudgets && options.IsMergePatch;
+        if (!isMark && !isEvictionHold && desired.Key.Type != ResourceType.KafkaOperations)
             invariants.CheckApply(process, desired);
         return base.ApplyAsync(desired, options, cancellationToken);
     }

@@ -42,7 +42,7 @@ internal static class TestWorkerServices
         {
             var mark = new JsonObject { [MetadataKeys.DesiredHash] = ConfirmedDeletions.Mark };
             var patch = live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = mark });
-            await api.ApplyAsync(patch, new ApplyOptions(MetadataKeys.DeletionManager), default);
+            await api.ApplyAsync(patch, ApplyOptions.WorkerPatch, default);
         }
 
         await api.DeleteAsync(key, null, default);

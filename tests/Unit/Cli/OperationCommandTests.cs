@@ -206,7 +206,7 @@ public sealed class OperationCommandTests : IAsyncLifetime, IDisposable
         var get = await RunAsync("get", "-A");
 
         Assert.Equal(new CliResult(0, $"{Repository} suspended\n", ""), suspend);
-        Assert.Equal((Repository, MetadataKeys.SuspendManager), (started.Resource.ToString(), started.Managers[0]));
+        Assert.Equal((Repository, MetadataKeys.CliManager), (started.Resource.ToString(), started.Managers[0]));
         Assert.Equal(1, reconcile.Code);
         Assert.Contains("1 change blocked", reconcile.Output, StringComparison.Ordinal);
         Assert.Contains($"{Repository} is suspended", get.Error, StringComparison.Ordinal);

@@ -39,6 +39,8 @@ public sealed class PublicInterfaceTests
         var missing = recorded
             .Except(LiftedBlocks)
             .Except(Removed)
+            // Field managers are not part of the promise.
+            .Where(line => !line.StartsWith("metadata gitopskafka-", StringComparison.Ordinal))
             .Where(line => !RenamedNames.HasUpgradeStep(line))
             .Except(await PublicInterface.ListAsync(), StringComparer.Ordinal)
             .ToList();

@@ -338,61 +338,19 @@ internal static class AnnotationsPage
 
     private static readonly string[][] FieldManagers =
     [
-        ["gitopskafka", "Resources from Git, and generated objects."],
-        ["gitopskafka-audit", "The webhook `audit.gitopskafka.io` in the ValidatingWebhookConfiguration."],
-        ["gitopskafka-blocks", "The condition `Blocked` and the fields `status.removal` and `status.approval`."],
-        ["gitopskafka-deletion", "The values `deleting` and `releasing` of `gitopskafka.io/desired-hash`."],
-        ["gitopskafka-deletion-delay", "The annotation `gitopskafka.io/delete-at`."],
-        ["gitopskafka-growth", "The annotations that request the growth of volumes."],
-        ["gitopskafka-remount", "The annotations that request a new pod for a failed volume."],
-        ["gitopskafka-pod-owner", "The owner reference of a pod that its StatefulSet does not control."],
-        ["gitopskafka-rebalance", "An automatic request to move replicas, and the removal of any request."],
+        ["gitopskafka", "Resources from Git, generated objects and Leases."],
         ["gitopskafka-acceptance", "The field `status.accepted`, when no other part of the status changes."],
-        ["gitopskafka-rejections", "The condition `ApplyHealthy`."],
-        [
-            "gitopskafka-certificates",
-            "The annotation `gitopskafka.io/restart-for` on pods that must restart to load their certificates.",
-        ],
-        [
-            "gitopskafka-retention",
-            "The reclaim policy of retained PersistentVolumes, the label of a backup's PVC, and the label of their namespace.",
-        ],
-        ["gitopskafka-logging", "The annotation `gitopskafka.io/log-levels`."],
-        ["gitopskafka-machines", "The annotation `gitopskafka.io/stranded`."],
-        ["gitopskafka-quotas", "The annotation `gitopskafka.io/quotas`."],
-        ["gitopskafka-cli", "The annotation `gitopskafka.io/rebalance` when the CLI sets it."],
-        ["gitopskafka-cli-reconcile", "The annotation `gitopskafka.io/reconcile-requested-at` when the CLI sets it."],
-        ["gitopskafka-cli-replace", "The annotation `gitopskafka.io/replace` when the CLI sets it."],
-        ["gitopskafka-cli-run", "The annotation `gitopskafka.io/run-heartbeat`."],
-        ["gitopskafka-cli-approve", "The annotation `gitopskafka.io/approve` when the CLI sets it."],
-        ["gitopskafka-cli-cancel", "The annotation `gitopskafka.io/cancel` when the CLI sets it."],
-        ["gitopskafka-cli-suspend", "The annotation `gitopskafka.io/suspend` when the CLI sets it."],
-        [
-            "gitopskafka-replace",
-            "The annotations of a replacement, and the reclaim policy of the old PersistentVolumes.",
-        ],
-        ["gitopskafka-setup", "The GitSource of a Helm release, and the label on its namespace."],
-        ["gitopskafka-install", "The objects that `gitopskafka bootstrap` and `gitopskafka install` apply."],
-        [
-            "gitopskafka-evictions",
-            "`spec.maxUnavailable` of a PodDisruptionBudget, which is 0 while an eviction would put "
-                + "partitions or the quorum at risk.",
-        ],
+        ["gitopskafka-blocks", "The condition `Blocked` and the fields `status.removal` and `status.approval`."],
+        ["gitopskafka-cli", "The annotations that a command sets, such as an approval or a suspension."],
         ["gitopskafka-hand-applied", "The metadata that GitOpsKafka adds to resources that are not managed by Git."],
-        ["gitopskafka-lease", "The Leases for leader election. `gitopskafka-lease-create` creates them."],
-        [
-            "gitopskafka-node",
-            "The rack and address annotations on pods, and the marker in the ConfigMap of the controllers "
-                + "that records that the quorum has formed.",
-        ],
-        ["gitopskafka-pending-config", "The annotation `gitopskafka.io/pending-config`."],
-        ["gitopskafka-scaling", "The annotation `gitopskafka.io/scaling`."],
-        ["gitopskafka-security", "The annotation `gitopskafka.io/security`."],
+        ["gitopskafka-install", "The objects that `gitopskafka bootstrap` and `gitopskafka install` apply."],
+        ["gitopskafka-rejections", "The condition `ApplyHealthy`."],
+        ["gitopskafka-setup", "The GitSource of a Helm release, and the label on its namespace."],
         ["gitopskafka-status", "The status of resources."],
-        ["gitopskafka-validation", "The annotation `gitopskafka.io/rejected-config`."],
         [
-            "gitopskafka-volumes",
-            "The restart request of a pod whose volumes or controllers have changed, and the label of a restored PVC.",
+            "gitopskafka-worker",
+            "Single fields that the worker or the webhook sets on an existing object, such as an annotation, the "
+                + "reclaim policy of a PersistentVolume or the limit of a PodDisruptionBudget.",
         ],
     ];
 
@@ -442,7 +400,8 @@ internal static class AnnotationsPage
         page.AddTable(["Finalizer", "Object", "Description"], Finalizers.Select(Row));
         page.Add("## Field managers");
         page.Add(
-            "GitOpsKafka writes with server-side apply. `kubectl get -o yaml --show-managed-fields` shows these names."
+            "`kubectl get -o yaml --show-managed-fields` shows these names. `gitopskafka-cli` and `gitopskafka-worker` "
+                + "send merge patches, and the others use server-side apply. The prefix `gitopskafka-` is reserved."
         );
         page.AddTable(["Field manager", "Fields"], FieldManagers.Select(Row));
         return page.ToString();

@@ -6,13 +6,14 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 
 /// <summary>
 /// Applies <see cref="NodeShutdown"/> to evictions. A restarted broker is ready long before its replicas have caught
-/// up, and a controller is ready before it votes. While evictions are unsafe, a separate field manager sets the
+/// up, and a controller is ready before it votes. While evictions are unsafe, a patch of the worker sets the
 /// PodDisruptionBudget to 0. Any other writer takes ownership of the field, so its change counts as drift. Pure.
 /// </summary>
 public static class EvictionHold
@@ -67,11 +68,14 @@ public static class EvictionHold
     }
 
     /// <summary>
-    /// Returns whether the eviction field manager set the limit. That manager applies no other field, and the API
+    /// Returns whether a patch of the worker set the limit. The worker patches no other field of a budget, and the API
     /// server drops managers that own nothing.
     /// </summary>
     private static bool IsSetByGuard(KubeObject live) =>
-        ManagedFields.Of(live).Any(entry => ManagedFields.IsAppliedBy(entry, MetadataKeys.EvictionManager));
+        ManagedFields
+            .Of(live)
+            .Select(entry => entry.Text("manager"))
+            .Any(manager => manager != MetadataKeys.FieldManager && MetadataKeys.IsAutomated(manager));
 
     /// <summary>Compares the value as text, because a user may have written a percentage.</summary>
     private static bool HasLimitOf(KubeObject live, KubeObject rendered) =>
@@ -85,6 +89,6 @@ public static class EvictionHold
     private static Effect.ApplyObject SetLimit(KubeObject live, KubeObject rendered) =>
         new(live.ToApplyPatch("spec", new JsonObject { [LimitField(rendered)] = LimitOf(rendered) }), Exists: true, [])
         {
-            FieldManager = MetadataKeys.EvictionManager,
+            Options = ApplyOptions.WorkerPatch,
         };
 }

@@ -31,7 +31,7 @@ public static class FormedQuorum
     /// Creates the marker. Controllers without persistent volumes get none: every restart erases their data, so a node
     /// drain would remove voters faster than the worker can add them again.
     /// </summary>
-    /// <returns>The object to apply; null if the quorum has not formed yet or the marker already exists.</returns>
+    /// <returns>The merge patch; null if the quorum has not formed yet or the marker already exists.</returns>
     public static KubeObject? CreateMarker(KafkaCluster cluster, KubeObject live, ObservedState observed)
     {
         cluster = ClusterLayout.AddPoolsTo(cluster, observed);

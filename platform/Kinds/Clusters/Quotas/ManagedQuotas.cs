@@ -33,9 +33,9 @@ public static class ManagedQuotas
     /// <summary>Returns the state of an entity whose limits Kafka has confirmed.</summary>
     public static string StateOf(QuotaLimits limits) => TextHash.Of(limits.ToString())[..16];
 
-    /// <summary>Returns the metadata that records the entities, which has no annotation if there are none.</summary>
-    public static JsonObject ToMetadata(IReadOnlyDictionary<QuotaEntity, string?> states) =>
-        states.Count == 0 ? [] : new JsonObject { ["annotations"] = new JsonObject { [Annotation] = ToText(states) } };
+    /// <summary>Returns the merge patch that records the entities. It removes the annotation if there are none.</summary>
+    public static KubeObject ToPatch(KubeObject live, IReadOnlyDictionary<QuotaEntity, string?> states) =>
+        live.ToAnnotationPatch(Annotation, states.Count == 0 ? null : ToText(states));
 
     /// <summary>Returns the resource with the record that it has once its quotas are set; empty without any.</summary>
     internal static IEnumerable<KubeObject> AssumeConfirmed(IClusterWithQuotas cluster, KubeObject? live)

@@ -41,7 +41,6 @@ public sealed class ClusterRequest : OperationType
         {
             Annotation = MetadataKeys.Rebalance,
             ReasonAnnotation = RebalanceReason,
-            Manager = MetadataKeys.RebalanceManager,
         };
 
     /// <summary>The value is the ID of the node.</summary>
@@ -50,7 +49,6 @@ public sealed class ClusterRequest : OperationType
         {
             Annotation = ReplaceRequest,
             ReasonAnnotation = ReplaceReason,
-            Manager = MetadataKeys.ReplaceManager,
         };
 
     /// <summary>The value is a <see cref="Growth.GrowthRequest"/>.</summary>
@@ -59,17 +57,11 @@ public sealed class ClusterRequest : OperationType
         {
             Annotation = GrowRequest,
             ReasonAnnotation = GrowReason,
-            Manager = MetadataKeys.GrowthManager,
         };
 
     /// <summary>The value is the name and the UID of a pod. Only self-healing makes this request.</summary>
     public static ClusterRequest Remount { get; } =
-        new("remount", _ => null)
-        {
-            Annotation = RemountRequest,
-            ReasonAnnotation = RemountReason,
-            Manager = MetadataKeys.RemountManager,
-        };
+        new("remount", _ => null) { Annotation = RemountRequest, ReasonAnnotation = RemountReason };
 
     public static ImmutableArray<ClusterRequest> All { get; } = [Rebalance, Replace, Grow, Remount];
 
@@ -77,9 +69,6 @@ public sealed class ClusterRequest : OperationType
 
     /// <summary>The annotation with the <see cref="AutomaticRequest"/>.</summary>
     public required string ReasonAnnotation { get; init; }
-
-    /// <summary>The field manager with which the worker writes both annotations.</summary>
-    public required string Manager { get; init; }
 
     public string Path => PathOf(Annotation);
 
@@ -117,8 +106,8 @@ public sealed class ClusterRequest : OperationType
         FindAutomatic(live) is null ? FieldOwners.LastWriteTime(live, Path) : live.Annotation(ReasonAnnotation)!;
 
     /// <summary>
-    /// Returns the annotations that remain of an ended request. One that a user has emptied is omitted, because an
-    /// apply cannot remove it.
+    /// Returns the annotations that remain of an ended request. One that a user has emptied is omitted, because
+    /// the user's tool may apply it again.
     /// </summary>
     /// <param name="ended">The state of that request; null if it has no record.</param>
     public ImmutableArray<string> FindLeftovers(KubeObject live, RequestState? ended)
@@ -133,7 +122,7 @@ public sealed class ClusterRequest : OperationType
 
         bool IsRemovable(string name) =>
             live.Annotation(name) is { } value
-            && (IsRequest(value) || !FieldOwners.IsSharedBy(live, PathOf(name), Manager));
+            && (IsRequest(value) || FieldOwners.Of(live, [new FieldDelta(PathOf(name), null, null)]).IsEmpty);
     }
 
     /// <summary>Returns the state with which an operation must end now, or null if it continues.</summary>
@@ -193,6 +182,9 @@ public sealed class ClusterRequest : OperationType
 
     internal Cause CauseOf(ResourceDifference difference) =>
         FindAutomatic(difference.Live) is { } automatic
-            ? new Cause.FromKubectl(difference.Commit, [Manager]) { Reason = automatic.Action.Reason }
+            ? new Cause.FromKubectl(difference.Commit, [MetadataKeys.WorkerManager])
+            {
+                Reason = automatic.Action.Reason,
+            }
             : difference.KubectlCause(Path);
 }

@@ -65,12 +65,24 @@ public static class DetachedPods
     internal static bool IsDetached(KubeObject pod, KubeObject statefulSet) =>
         ControllerOf(pod) is { } uid && statefulSet.IsOwnedBy(uid);
 
-    /// <summary>Makes the KafkaCluster the controller of a pod, or lets the StatefulSet adopt the pod again.</summary>
-    internal static KubeObject OwnerPatch(KubeObject pod, KubeObject statefulSet, bool isDetached) =>
-        pod.ToApplyPatch(
-            "metadata",
-            new JsonObject { ["ownerReferences"] = new JsonArray(ClusterReference(statefulSet, isDetached)) }
-        );
+    /// <summary>
+    /// Makes the KafkaCluster the controller of a pod, or lets the StatefulSet adopt the pod again. The patch replaces
+    /// all owners, so it requires that the pod has not changed.
+    /// </summary>
+    internal static KubeObject OwnerPatch(KubeObject pod, KubeObject statefulSet, bool isDetached)
+    {
+        var cluster = ClusterReference(statefulSet, isDetached);
+        var others = pod.At("metadata", "ownerReferences")
+            .Items()
+            .Where(owner => owner.Text("uid") != (string?)cluster["uid"])
+            .Select(owner => JsonObject.Create(owner));
+        var metadata = new JsonObject
+        {
+            ["resourceVersion"] = pod.ResourceVersion,
+            ["ownerReferences"] = new JsonArray([.. others, cluster]),
+        };
+        return pod.ToApplyPatch("metadata", metadata);
+    }
 
     internal static JsonObject ClusterReference(KubeObject statefulSet, bool isController)
     {

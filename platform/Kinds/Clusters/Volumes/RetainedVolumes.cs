@@ -23,18 +23,21 @@ public static class RetainedVolumes
         ObservedState observed
     ) => ReadableClusters.Contains(live) ? new TeardownObjects(live, observed).FindPolicies() : [];
 
-    /// <summary>Returns the apply that gives a PersistentVolume a policy, or null if nothing must change.</summary>
+    /// <summary>Returns the patch that gives a PersistentVolume a policy, or null if nothing must change.</summary>
     /// <param name="policy">Delete only undoes an earlier Retain, so a volume that an administrator retains stays so.</param>
     public static KubeObject? ToPatch(KubeObject volume, ReclaimPolicy policy)
     {
         if (policy == ReclaimPolicy.Delete)
-            return volume.Annotation(FormerPolicy) is { } former
-                ? volume.ToApplyPatch("spec", new JsonObject { [Field] = former })
-                : null;
-        if (volume.At("spec")?.Text(Field) is not { } current || current == "Retain")
-            return null;
-        var json = volume.ToApplyPatch("spec", new JsonObject { [Field] = "Retain" }).ToNode();
-        json["metadata"]!["annotations"] = new JsonObject { [FormerPolicy] = current };
+            return volume.Annotation(FormerPolicy) is { } former ? ToPatch(volume, former, former: null) : null;
+        return volume.At("spec")?.Text(Field) is { } current and not "Retain"
+            ? ToPatch(volume, "Retain", current)
+            : null;
+    }
+
+    private static KubeObject ToPatch(KubeObject volume, string policy, string? former)
+    {
+        var json = volume.ToAnnotationPatch(FormerPolicy, former).ToNode();
+        json["spec"] = new JsonObject { [Field] = policy };
         return KubeObject.Of(volume.Key.Type, json);
     }
 }

@@ -28,6 +28,6 @@ public sealed class DeniedClusterUpdateTests
             .Run();
 
         Assert.NotEmpty(steps[1].Preview!.Rejections);
-        Assert.DoesNotContain(steps[1].Writes, write => write.Detail == $"apply {MetadataKeys.ScalingManager}");
+        Assert.DoesNotContain(steps[1].Writes, write => write.Detail == $"patch {MetadataKeys.Scaling}");
     }
 }

@@ -16,7 +16,7 @@ internal sealed class JournaledKubernetes(SimulatedKubernetes api, WriteJournal 
     ) =>
         options.DryRun
             ? _api.ApplyAsync(desired, options, cancellationToken)
-            : RecordAsync($"apply {options.FieldManager}", desired.Key, () =>
+            : RecordAsync(Describe(desired, options), desired.Key, () =>
                 _api.ApplyAsync(desired, options, cancellationToken)
             );
 
@@ -28,6 +28,13 @@ internal sealed class JournaledKubernetes(SimulatedKubernetes api, WriteJournal 
 
     protected override Task<T> WriteAsync<T>(string operation, ObjectKey key, Func<Task<T>> write) =>
         RecordAsync(operation, key, write);
+
+    /// <summary>A merge patch is described by the annotations that it sets or removes.</summary>
+    private static string Describe(KubeObject desired, ApplyOptions options)
+    {
+        var names = desired.At("metadata", "annotations")?.EnumerateObject().Select(annotation => annotation.Name);
+        return options.IsMergePatch ? string.Join(' ', ["patch", .. names ?? []]) : $"apply {options.FieldManager}";
+    }
 
     private async Task<T> RecordAsync<T>(string detail, ObjectKey key, Func<Task<T>> write)
     {

@@ -32,7 +32,7 @@ public sealed class CertificateRestartAnnotatorTests
                     """
                 )
             ),
-            new ApplyOptions(MetadataKeys.NodeManager),
+            new ApplyOptions(MetadataKeys.WorkerManager),
             default
         );
 

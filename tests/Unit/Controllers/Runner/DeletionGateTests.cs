@@ -207,7 +207,7 @@ public sealed class DeletionGateTests
     {
         var metadata = new JsonObject { ["annotations"] = new JsonObject { [MetadataKeys.Suspend] = "true" } };
         var patch = (await _worker.FindAsync(resource))!.ToApplyPatch("metadata", metadata);
-        await _worker.Platform.Api.ApplyAsync(patch, new ApplyOptions(MetadataKeys.SuspendManager), default);
+        await _worker.Platform.Api.ApplyAsync(patch, ApplyOptions.CliPatch, default);
         await _worker.Platform.WaitAsync(1);
     }
 

@@ -130,7 +130,7 @@ public sealed class SuspensionTests
 
     [Theory]
     [InlineData(MetadataKeys.FieldManager, null)]
-    [InlineData(MetadataKeys.SuspendManager, "Paused")]
+    [InlineData(MetadataKeys.CliManager, "Paused")]
     public void Commit_can_remove_only_an_annotation_that_came_from_Git(string manager, string? expected)
     {
         var world = Platform.HasInGit(World.Topic(partitions: 12)).Has(World.Topic(), Suspend);

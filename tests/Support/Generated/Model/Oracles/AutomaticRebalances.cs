@@ -23,7 +23,7 @@ internal static class AutomaticRebalances
     public static bool Contain(StepRecord step, PlatformWrite write, HashSet<ResourceKey> owners) =>
         (
             ObjectName.Parse(write.Target).IsKubernetes
-                ? write.Detail == $"apply {ClusterRequest.Rebalance.Manager}"
+                ? write.Detail.StartsWith($"patch {ClusterRequest.Rebalance.Annotation}", StringComparison.Ordinal)
                 : WriteMatching.IsDescribedBy(write, "rebalance")
                     || WriteMatching.IsDescribedBy(write, "balance the volumes")
         )

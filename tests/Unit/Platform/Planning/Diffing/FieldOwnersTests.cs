@@ -63,7 +63,9 @@ public sealed class FieldOwnersTests
         var managers = typeof(MetadataKeys)
             .GetFields()
             .Where(field => field.Name.EndsWith("Manager", StringComparison.Ordinal))
-            .Select(field => (string)field.GetRawConstantValue()!);
+            .Select(field => (string)field.GetRawConstantValue()!)
+            // Objects of 0.2.0 have the first two.
+            .Concat(["gitopskafka-scaling", "gitopskafka-cli-suspend", "gitopskafkaesque"]);
         var live = Topic(
             """{"partitions": 6}""",
             ManagedFields([
@@ -76,14 +78,10 @@ public sealed class FieldOwnersTests
         Assert.Equal(
             [
                 "gitopskafka-cli",
-                "gitopskafka-cli-approve",
-                "gitopskafka-cli-cancel",
-                "gitopskafka-cli-reconcile",
-                "gitopskafka-cli-replace",
-                "gitopskafka-cli-run",
                 "gitopskafka-cli-suspend",
                 "gitopskafka-install",
                 "gitopskafka-setup",
+                "gitopskafkaesque",
             ],
             FieldOwners.Of(live, Diff(Topic("""{"partitions": 3}"""), live)).Select(owner => owner.Manager)
         );
