@@ -41,7 +41,7 @@ public sealed partial class MetadataTests
         // On volumes.
         .. Keys("cluster-id former-reclaim-policy grown-offline retained-config"),
         // On other generated objects.
-        .. Keys("admission-mutations detached-pods migration parents pending-config pool-spec rejected-config"),
+        .. Keys("admission-mutations detached-pods migration pending-config pool-spec rejected-config"),
         .. Keys("removed-volumes retiring-volumes"),
         // On the objects of the installation.
         .. Keys("run-by run-heartbeat"),

@@ -13,5 +13,6 @@ internal static class ExactFields
     public static bool Contain(ResourceType type, ReadOnlySpan<byte> name) =>
         type == ResourceType.NetworkPolicies ? name.SequenceEqual("ingress"u8) || name.SequenceEqual("podSelector"u8)
         : type == ResourceType.PodDisruptionBudgets ? name.SequenceEqual("selector"u8)
+        : type == ResourceType.TlsRoutes ? name.SequenceEqual("parentRefs"u8)
         : type.Group == ResourceKinds.Group && name.SequenceEqual("networkPolicyPeers"u8);
 }

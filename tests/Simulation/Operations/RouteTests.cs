@@ -1,3 +1,5 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -58,6 +60,40 @@ public sealed class RouteTests
         });
 
     [Fact]
+    public void Section_that_a_commit_removes_from_a_parent_is_removed_from_the_routes() =>
+        OperatedCluster.Run(Spec(TlsRoute("name: open, sectionName: kafka")), async cluster =>
+        {
+            Assert.Equal("kafka", ParentOf(cluster).Text("sectionName"));
+
+            await cluster.ApplyAsync(Spec(TlsRoute("name: open")));
+
+            Assert.Null(ParentOf(cluster).At("sectionName"));
+        });
+
+    [Fact]
+    public void Annotation_of_an_earlier_release_is_removed_without_drift_or_a_restart() =>
+        OperatedCluster.Run(Spec(TlsRoute("name: open")), async cluster =>
+        {
+            const string Parents = "gitopskafka.io/parents";
+            var pods = cluster.UidsOf(ResourceType.Pods);
+            var json = cluster.Find(ResourceType.TlsRoutes, "orders-edge-1")!.ToNode();
+            json["metadata"]!.AsObject().Remove("managedFields");
+            json["metadata"]!["annotations"] = new JsonObject { [Parents] = "/open/" };
+
+            await cluster.Kubernetes.ApplyAsync(
+                KubeObject.Of(ResourceType.TlsRoutes, json),
+                new("gitopskafka"),
+                default
+            );
+            await cluster.WaitUntilAsync(() =>
+                cluster.Find(ResourceType.TlsRoutes, "orders-edge-1")!.Annotation(Parents) is null
+            );
+
+            Assert.Empty(cluster.Platform.Events.OfType<PlatformEvent.DriftDetected>());
+            Assert.Equal(pods, cluster.UidsOf(ResourceType.Pods));
+        });
+
+    [Fact]
     public void Deleted_route_is_restored_by_a_new_reconciler() =>
         OperatedCluster.Run(Spec("type: route"), async cluster =>
         {
@@ -74,6 +110,12 @@ public sealed class RouteTests
     private static string Spec(string? edge, int brokers = 3) =>
         $"controllers: {{replicas: 3}}, brokers: {{replicas: {brokers}}}, listeners: [{{name: plain, port: 9092}}"
         + (edge is null ? "]" : $", {{name: edge, port: 9094, tls: true, {edge}}}]");
+
+    private static string TlsRoute(string parent) =>
+        $"type: tlsroute, external: {{{Hosts}, parentRefs: [{{{parent}}}]}}";
+
+    private static JsonElement ParentOf(OperatedCluster cluster) =>
+        cluster.Find(ResourceType.TlsRoutes, "orders-edge-1")!.At("spec", "parentRefs").Items().Single();
 
     private static ListenerStatus Edge(OperatedCluster cluster) =>
         ResourceJson.Read<KafkaCluster>(cluster.Live.Json).Status!.Listeners[1];

@@ -20,6 +20,7 @@ public sealed class PublicInterfaceTests
         "metadata gitopskafka.io/default-acks",
         "metadata gitopskafka.io/delete",
         "metadata gitopskafka.io/finalize",
+        "metadata gitopskafka.io/parents",
         "metadata gitopskafka.io/pods-before-fix",
         "metadata gitopskafka.io/removals-due",
         "reason DataLossNotAcknowledged",

@@ -218,7 +218,6 @@ internal static class AnnotationsPage
             "ConfigMaps and StatefulSets of Kafka nodes",
             "The state of a migration from ZooKeeper to KRaft.",
         ],
-        ["gitopskafka.io/parents", "TLSRoute", "The gateways of the listener, so that each change of them is applied."],
         [
             "gitopskafka.io/quotas",
             "KafkaCluster, ExternalKafkaCluster",
@@ -387,6 +386,10 @@ internal static class AnnotationsPage
                 + "[only from workers and administrators](../guides/tenants.md#who-is-trusted)."
         );
         page.AddTable(["Annotation", "Object", "Description"], Records.Select(Row));
+        page.Add(
+            "Annotations with the prefix `setup.gitopskafka.io/` record the input from which a worker created a resource "
+                + "of the installation. `hooks.gitopskafka.io/push` on a Lease passes a push to the leading reconciler."
+        );
         page.Add("## Labels");
         page.AddTable(["Label", "Object", "Description"], Labels.Select(Row));
         page.Add(

@@ -1,6 +1,5 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 
@@ -10,9 +9,6 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 /// </summary>
 internal static class RouteRenderer
 {
-    /// <summary>Repeats the parents, because the removal of a field inside an atomic list is no difference.</summary>
-    private const string ParentsAnnotation = MetadataKeys.Prefix + "parents";
-
     public static IEnumerable<KubeObject> Render(ClusterIdentity identity) =>
         from listener in identity.Listeners
         where listener.RouteType is not null
@@ -26,13 +22,6 @@ internal static class RouteRenderer
         var identity = endpoint.Listener.Identity;
         var metadata = identity.Metadata(endpoint.Name, identity.Brokers.Label);
         var annotations = new Dictionary<string, string>(endpoint.Annotations, StringComparer.Ordinal);
-        if (type == ResourceType.TlsRoutes)
-            annotations[ParentsAnnotation] = string.Join(
-                ',',
-                (endpoint.Listener.Spec.External?.ParentRefs ?? []).Select(parent =>
-                    $"{parent.Namespace}/{parent.Name}/{parent.SectionName}"
-                )
-            );
         metadata.Annotations = annotations.Count > 0 ? annotations : null;
         var spec = type == ResourceType.Routes ? RouteSpec(endpoint) : TlsRouteSpec(endpoint);
         return Rendered.Object(
