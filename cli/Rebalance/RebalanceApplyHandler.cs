@@ -19,7 +19,7 @@ namespace GitOpsKafka.Cli.Rebalance;
 /// </summary>
 internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi api)
 {
-    private readonly ClusterRequester _requester = new(api, ClusterRequest.Rebalance, MetadataKeys.CliManager);
+    private readonly ClusterRequester _requester = new(api, ClusterRequest.Rebalance);
 
     /// <summary>The records of other requests.</summary>
     private HashSet<ObjectKey> _earlier = [];

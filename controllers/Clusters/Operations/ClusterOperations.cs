@@ -77,14 +77,12 @@ internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStor
         CancellationToken cancellationToken
     )
     {
-        var metadata = new JsonObject { ["resourceVersion"] = live.ResourceVersion };
-        if (value is not null)
-            metadata["annotations"] = new JsonObject { [request.Annotation] = value };
-        return kubernetes.ApplyAsync(
-            live.ToApplyPatch("metadata", metadata),
-            new ApplyOptions(request.Manager),
-            cancellationToken
-        );
+        var metadata = new JsonObject
+        {
+            ["resourceVersion"] = live.ResourceVersion,
+            ["annotations"] = new JsonObject { [request.Annotation] = value },
+        };
+        return kubernetes.ApplyAsync(live.ToApplyPatch("metadata", metadata), ApplyOptions.WorkerPatch, cancellationToken);
     }
 
     private static ClusterRequest? FindOutdatedAnnotation(KubeObject live, ObservedState observed) =>

@@ -22,6 +22,7 @@ public sealed class PublicInterfaceTests
         "metadata gitopskafka.io/finalize",
         "metadata gitopskafka.io/grow",
         "metadata gitopskafka.io/grow-reason",
+        "metadata gitopskafka.io/parents",
         "metadata gitopskafka.io/pods-before-fix",
         "metadata gitopskafka.io/rebalance-reason",
         "metadata gitopskafka.io/remount",
@@ -46,6 +47,8 @@ public sealed class PublicInterfaceTests
         var missing = recorded
             .Except(LiftedBlocks)
             .Except(Removed)
+            // Field managers are not part of the promise.
+            .Where(line => !line.StartsWith("metadata gitopskafka-", StringComparison.Ordinal))
             .Where(line => !RenamedNames.HasUpgradeStep(line))
             .Except(await PublicInterface.ListAsync(), StringComparer.Ordinal)
             .ToList();

@@ -39,7 +39,6 @@ public sealed class ClusterRequest : OperationType
         new("rebalance", value => BalanceRequest.Parse(value) is { } moves ? ScalingText.DescribeStep(moves) : null)
         {
             Annotation = MetadataKeys.Rebalance,
-            Manager = MetadataKeys.RebalanceManager,
         };
 
     /// <summary>The target is the ID of the node, and the state is a <see cref="Healing.NodeReplacement"/>.</summary>
@@ -47,7 +46,6 @@ public sealed class ClusterRequest : OperationType
         new("replacement", value => NumberList.ParseOne(value) is { } id ? $"replace node {id}" : null)
         {
             Annotation = ReplaceAnnotation,
-            Manager = MetadataKeys.ReplaceManager,
         };
 
     /// <summary>The target is a <see cref="Growth.GrowthRequest"/>. Several of them can run at once.</summary>
@@ -60,9 +58,6 @@ public sealed class ClusterRequest : OperationType
 
     /// <summary>The annotation with which a user makes the request. Empty if only the worker makes it.</summary>
     public string Annotation { get; private init; } = "";
-
-    /// <summary>The field manager with which the worker writes the annotation.</summary>
-    public string Manager { get; private init; } = "";
 
     /// <summary>The path of the only delta of a change that the request has caused.</summary>
     public string Path => $"operation.{Name}";
@@ -145,7 +140,6 @@ public sealed class ClusterRequest : OperationType
     /// <summary>Returns whether no record needs the value <see cref="Handled"/> any longer.</summary>
     public bool HasLeftover(KubeObject live, ObservedState observed) =>
         live.Annotation(Annotation) == Handled
-        && !FieldOwners.IsSharedBy(live, AnnotationPath, Manager)
         && !UnfinishedIn(live, observed).Any();
 
     /// <summary>Returns the result of an operation that a person has canceled, or whose annotation is gone.</summary>

@@ -24,5 +24,5 @@ public sealed record PendingRequest(
     internal Cause CauseOf(ResourceDifference difference) =>
         Action is null
             ? difference.KubectlCause(Type.AnnotationPath)
-            : new Cause.FromKubectl(difference.Commit, [MetadataKeys.FieldManager]) { Reason = Action.Reason };
+            : new Cause.FromKubectl(difference.Commit, [MetadataKeys.WorkerManager]) { Reason = Action.Reason };
 }
