@@ -1,7 +1,6 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Kinds.Backups.Status;
@@ -63,7 +62,7 @@ internal sealed class BackupPodObserver(
             request = request with
             {
                 DeclaredTopics = RestoreTargets.DeclaredFor(restore, observed),
-                Pause = EffectGate.Decide(EffectClass.Restore, Suspension.FactsOf(live, observed))?.Message,
+                Pause = Suspension.Find(live, observed)?.Message,
             };
         }
         else if (ResourceKinds.ParentOf(live) is { } cluster && ServerPolicy.ForKindOf(cluster).HasLimitedAccess)

@@ -84,7 +84,7 @@ internal sealed class ApplyObjectsStep(
         if (!writes.Exists(write => CleanupWrites.DeletesSooner(write, run.Cluster, snapshot.Observed)))
             return;
         run.DeletesRecordsSooner = true;
-        await gate.RequireAsync(EffectClass.BrokerCleanup, cancellationToken);
+        await gate.RequireAsync(EffectClass.Irreversible, cancellationToken);
     }
 
     /// <summary>

@@ -106,6 +106,8 @@ internal sealed class ClusterController(
             && result is ClusterStepResult.Continue or ClusterStepResult.Wait { IsIntentional: true }
         )
             await pauses.ReleaseAsync(run, snapshot, cancellationToken);
+        if (result is ClusterStepResult.Wait next)
+            reporter.ReportPause(run.Request.Resource, next.Reason, next.Remedy);
         return result switch
         {
             ClusterStepResult.Continue completed => run.Complete(completed.Snapshot.Observed),

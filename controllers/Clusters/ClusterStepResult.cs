@@ -25,10 +25,19 @@ internal abstract record ClusterStepResult
         /// <inheritdoc cref="GitOpsKafka.Platform.Kinds.Clusters.Rolling.RollingRestartAction.Wait.IsIntentional"/>
         public bool IsIntentional { get; init; }
 
-        /// <summary>
-        /// Whether the wait protects the service level objectives. It has no progress deadline, and unlike an
-        /// intentional wait it also delays the later steps.
-        /// </summary>
+        /// <summary>Whether the wait has no deadline. Unlike an intentional wait, it delays the later steps.</summary>
         public bool IsPaused { get; init; }
+
+        /// <summary>The cause of a wait that a user has configured, and its way out; null for other waits.</summary>
+        public string? Remedy { get; init; }
+
+        /// <param name="field">The field of the spec that sets the soak time.</param>
+        public static Wait ForSoak(string reason, string field) =>
+            new(reason)
+            {
+                IsIntentional = true,
+                Remedy =
+                    $"the change soaks, so you can still roll it back; to finalize it sooner, set a shorter {field}",
+            };
     }
 }

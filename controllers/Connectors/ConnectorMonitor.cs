@@ -3,7 +3,6 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -205,10 +204,7 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
         ObservedState observed,
         bool isObserved = false
     ) =>
-        connector.Spec.AutoRestart is not null
-        && (
-            isObserved || EffectGate.Decide(EffectClass.AutomaticAction, Suspension.FactsOf(live, observed)) is not null
-        )
+        connector.Spec.AutoRestart is not null && (isObserved || Suspension.Find(live, observed) is not null)
             ? connector with
             {
                 Spec = connector.Spec with { AutoRestart = null },

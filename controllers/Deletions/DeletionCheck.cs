@@ -147,24 +147,18 @@ internal sealed class DeletionCheck(
     {
         var facts = run.Live.IsTerminating ? GateFacts.None : RunFacts.Of(run, run.Live, caches);
         var isHeadUnknown = !run.Live.IsTerminating && UnknownHeads.IsCauseOf(Removals.BlockOf(run.Live)?.Reason);
-        facts = facts with
-        {
-            Staleness = DescribeIfStale(run),
-            UnreadSource = isHeadUnknown ? run.Request.Cause.ActiveCommit.Source : null,
-            Doubt = run.Doubt,
-        };
-        var doubt = facts.Staleness
+        var doubt = DescribeIfStale(run)
             ?? (isHeadUnknown ? "the newest commit of a source is unread or has errors" : run.Doubt);
-        return EffectGate.Decide(EffectClass.Deletion, facts) switch
+        return EffectGate.Decide(EffectClass.Irreversible, facts with { Doubt = doubt }) switch
         {
             null => null,
-            { Blocker: Blocker.NewerRequest } => Superseded,
-            { Blocker: Blocker.StaleRequest or Blocker.UnknownHead or Blocker.Unconfirmed } => new StepResult.Failed(
+            { Blocker: Blocker.NewerChange } => Superseded,
+            { Blocker: Blocker.Unconfirmed } denial => new StepResult.Failed(
                 Unconfirmed,
-                $"{doubt}, so the reconciler must confirm the deletion",
+                denial.Message,
                 IsRetried: true
             ),
-            { } denial => new StepResult.Requeue(Suspension.BlockCode, denial.Message),
+            { } pause => new StepResult.Requeue(Suspension.BlockCode, pause.Message),
         };
     }
 }

@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
+using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Gating;
@@ -99,10 +100,10 @@ internal sealed class DeletionGate(
     public Task RequireConfirmationAsync(CancellationToken cancellationToken)
     {
         // The next change of a cluster can be blocked until this one is complete.
-        var isInParent =
-            WriteScope.Current?.Run is { } run && Dependencies.IsAppliedInParent(run.Request.Resource.Kind);
-        var effect = isInParent ? EffectClass.IrreversibleUpdate : EffectClass.RiskyConfiguration;
-        return writes.RequireAsync(effect, cancellationToken);
+        if (WriteScope.Current?.Run is { } run && Dependencies.IsAppliedInParent(run.Request.Resource.Kind))
+            return writes.RequireAsync(EffectClass.Irreversible, cancellationToken);
+        writes.RequireRecentRequest();
+        return Task.CompletedTask;
     }
 
     /// <summary>
@@ -110,13 +111,12 @@ internal sealed class DeletionGate(
     /// is unreachable, the reconciler does not see what an earlier commit has left to do.
     /// </summary>
     /// <inheritdoc cref="WriteGate.RequireAsync" path="/exception"/>
-    public Task RequireForSettingsAsync(IEnumerable<string> settings, CancellationToken cancellationToken) =>
-        (WriteScope.Current?.Run is ChangeRun { MayLoseData: true }, settings.Any(IsAboutCleanup)) switch
-        {
-            (true, true) => writes.RequireAsync(EffectClass.RiskyConfiguration, cancellationToken),
-            (false, false) => Task.CompletedTask,
-            _ => writes.RequireAsync(EffectClass.SensitiveSetting, cancellationToken),
-        };
+    public void RequireForSettings(IEnumerable<string> settings)
+    {
+        var mayLoseData = WriteScope.Current?.Run is ChangeRun { MayLoseData: true };
+        if (settings.Any(setting => IsAboutCleanup(setting) || (mayLoseData && !IsThrottle(setting))))
+            writes.RequireRecentRequest();
+    }
 
     /// <summary>The finalizer of the user has made the other checks before it stored the record.</summary>
     private static void RequirePostponedRemoval(KafkaOperation record, Destruction target)
@@ -133,6 +133,15 @@ internal sealed class DeletionGate(
 
     private static bool IsAboutCleanup(string setting) =>
         setting.Split('.').Any(word => word is "retention" or "cleanup" or "compaction");
+
+    /// <summary>A paused move must still be able to remove its throttle.</summary>
+    private static bool IsThrottle(string setting) =>
+        setting
+            is MoveThrottle.LeaderRate
+                or MoveThrottle.FollowerRate
+                or MoveThrottle.LogDirRate
+                or MoveThrottle.LeaderReplicas
+                or MoveThrottle.FollowerReplicas;
 
     /// <summary>
     /// Records a deletion before it is sent. A server may apply it without responding, and the change may then end
@@ -169,11 +178,9 @@ internal sealed class DeletionGate(
     private async Task<KubeObject> RequireRemovalAsync(Run run, Destruction target, CancellationToken cancellationToken)
     {
         var live = await RequireCurrentAsync(run, $"{target}", cancellationToken);
-        var effect =
-            target.Type != DestructibleType.Volume ? EffectClass.Revocation
-            : live.Annotation(MetadataKeys.Replacing) is null ? EffectClass.VolumeChange
-            : EffectClass.ReplacementCompletion;
-        await writes.RequireAsync(effect, cancellationToken);
+        // A pause must neither prolong an access nor leave a node half replaced.
+        if (target.Type == DestructibleType.Volume && live.Annotation(MetadataKeys.Replacing) is null)
+            await writes.RequireAsync(EffectClass.Reversible, cancellationToken);
         return live;
     }
 

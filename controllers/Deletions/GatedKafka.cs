@@ -52,7 +52,7 @@ internal sealed class GatedKafka(IKafkaAdminProvider inner, DeletionGate gate) :
         {
             var confirmedBefore = ConfirmedAt;
             await gate.RequireForConfigAsync(name, cancellationToken);
-            await gate.RequireForSettingsAsync(changes.Keys, cancellationToken);
+            gate.RequireForSettings(changes.Keys);
             if (ConfirmedAt != confirmedBefore && changes.ContainsKey(MoveThrottle.MinInSyncReplicas))
                 await RequireInSyncReplicasAsync(name, cancellationToken);
             await inner.AlterTopicConfigAsync(name, changes, cancellationToken);
@@ -64,7 +64,7 @@ internal sealed class GatedKafka(IKafkaAdminProvider inner, DeletionGate gate) :
             CancellationToken cancellationToken
         )
         {
-            await gate.RequireForSettingsAsync(changes.Keys, cancellationToken);
+            gate.RequireForSettings(changes.Keys);
             await inner.AlterBrokerConfigAsync(broker, changes, cancellationToken);
         }
 
@@ -81,7 +81,7 @@ internal sealed class GatedKafka(IKafkaAdminProvider inner, DeletionGate gate) :
         )
         {
             if (!validateOnly)
-                await gate.RequireForAsync(EffectClass.Finalization, cancellationToken);
+                await gate.RequireForAsync(EffectClass.Irreversible, cancellationToken);
             await inner.UpgradeFeaturesAsync(levels, validateOnly, cancellationToken);
         }
 

@@ -9,7 +9,10 @@ namespace GitOpsKafka.Controllers.Deletions;
 /// <summary>Collects the facts that updates, deletions and restarts have in common. It sends no request.</summary>
 internal static class RunFacts
 {
-    public static GateFacts Of(Run run, KubeObject? live, WatchCaches caches)
+    public static GateFacts Of(Run run, KubeObject? live, WatchCaches caches) =>
+        new GateFacts { IsSuperseded = run.IsSuperseded }.With(FindSuspension(run, live, caches));
+
+    public static Pause? FindSuspension(Run run, KubeObject? live, WatchCaches caches)
     {
         var isUnmanaged = run is ChangeRun change
             ? change.Desired.IsUnmanaged
@@ -17,6 +20,6 @@ internal static class RunFacts
         // Only a worker that has just started has no caches, and the reconciler requests nothing while suspended.
         var source = isUnmanaged || !caches.IsSynced ? null : run.Request.Cause.ActiveCommit.Source;
         var cached = source is null ? ObservedState.Unknown : new ObservedState(caches.Observe());
-        return Suspension.FactsOfRequest(live, source, cached) with { IsSuperseded = run.IsSuperseded };
+        return Suspension.FindForRequest(live, source, cached);
     }
 }

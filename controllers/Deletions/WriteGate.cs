@@ -47,22 +47,29 @@ internal sealed class WriteGate(
         if (WriteScope.Current?.Run is not ChangeRun run)
             return;
         Enforce(run, effect, FactsOf(run));
-        // Without Git, the live resource is the desired state. A request without a time has no reconciler.
-        if (run.Desired.IsUnmanaged || (effect.NeedsFetch && run.Request.PublishedAt is null))
+        // Without Git, the live resource is the desired state.
+        if (effect != EffectClass.Irreversible || run.Desired.IsUnmanaged)
             return;
-        if (effect.IsStoppedBy(Blocker.UnknownHead) && caches.IsSynced && IsHeadUnknown(run, Observe()))
-            Enforce(run, effect, new() { UnreadSource = run.Request.Cause.ActiveCommit.Source });
-        if (effect.NeedsFetch)
-            Enforce(run, effect, new() { Doubt = await ConfirmAsync(run, effect, cancellationToken) });
-        else if (effect.IsFinalization)
-            Enforce(run, effect, new() { Doubt = await ConfirmFinalizationAsync(run, effect, cancellationToken) });
+        if (!Dependencies.IsAppliedInParent(run.Desired.Key.Kind))
+            RequireKnownHead(run);
+        Enforce(run, effect, new() { Doubt = await ConfirmAsync(run, cancellationToken) });
+    }
+
+    /// <summary>
+    /// Like <see cref="RequireAsync"/> for an irreversible write, but a recent request counts as the confirmation. It
+    /// is for settings that a repair may depend on while Git is unreachable.
+    /// </summary>
+    public void RequireRecentRequest()
+    {
+        if (WriteScope.Current?.Run is ChangeRun run)
+            Enforce(run, EffectClass.Irreversible, FactsOf(run));
     }
 
     /// <summary>Returns the facts that need no request.</summary>
     public GateFacts FactsOf(ChangeRun run) =>
         RunFacts.Of(run, caches.IsSynced ? Observe().Find(run.Resource.Key) : run.Resource.Live, caches) with
         {
-            Staleness = run.Desired.IsUnmanaged ? null : deletions.DescribeIfStale(run),
+            Doubt = run.Desired.IsUnmanaged ? null : deletions.DescribeIfStale(run),
         };
 
     /// <summary>Returns whether a deletion from Git has waited since the last fetch that confirmed it.</summary>
@@ -78,7 +85,7 @@ internal sealed class WriteGate(
     /// <returns>Null if the deletion may be sent now; otherwise the reason.</returns>
     public async Task<string?> ConfirmDeletionAsync(DeleteRun run, CancellationToken cancellationToken)
     {
-        var doubt = await RequestConfirmationAsync(run, EffectClass.Deletion, cancellationToken);
+        var doubt = await RequestConfirmationAsync(run, cancellationToken);
         run.FetchedAt = run.ConfirmedAt;
         return doubt;
     }
@@ -87,20 +94,27 @@ internal sealed class WriteGate(
     {
         if (EffectGate.Decide(effect, facts) is not { } denial)
             return;
-        if (run is ChangeRun change)
-            change.HasAwaitedSource |= denial.Blocker == Blocker.UnknownHead;
-        StepResult result = denial.Blocker switch
-        {
-            Blocker.NewerRequest => new StepResult.Done(new Outcome.Superseded(0)),
-            Blocker.UnknownHead => StepResult.Requeue.ForRollout(
-                denial.WaitingFor,
-                "source",
-                new RolloutDeadline(SourceTimeout) { IsIntentional = true }
-            ),
-            // The change ends instead of waiting, because Git may revert it in the meantime without a request.
-            _ => throw new UnconfirmedUpdateException(denial.Message),
-        };
-        throw new DeletionDeniedException($"the state of {run.Request.Resource}", denial.Message, result);
+        // The change ends instead of waiting, because Git may revert it in the meantime without a request.
+        if (denial.Blocker != Blocker.NewerChange)
+            throw new UnconfirmedUpdateException(denial.Message);
+        var superseded = new StepResult.Done(new Outcome.Superseded(0));
+        throw new DeletionDeniedException($"the state of {run.Request.Resource}", denial.Message, superseded);
+    }
+
+    /// <summary>A cluster waits without failing, because a failure would make it unready.</summary>
+    private void RequireKnownHead(ChangeRun run)
+    {
+        if (!caches.IsSynced || !IsHeadUnknown(run, Observe()))
+            return;
+        run.HasAwaitedSource = true;
+        var source = run.Request.Cause.ActiveCommit.Source;
+        var waitingFor = $"{source} to read a valid commit, because the next step cannot be undone";
+        var remedy =
+            $"the newest commit of {source} is unread or has errors; "
+            + "push a valid commit, or restore the access to the repository";
+        workTracker.SetPause(run.Request.Resource, waitingFor, remedy);
+        var wait = StepResult.Requeue.ForRollout(waitingFor, "source", new(SourceTimeout) { IsIntentional = true });
+        throw new DeletionDeniedException($"the state of {run.Request.Resource}", remedy, wait);
     }
 
     /// <summary>Returns whether a change that followed the request is blocked. It may contain a revert.</summary>
@@ -117,8 +131,13 @@ internal sealed class WriteGate(
     /// keeps its place in the worker meanwhile, because a new request could wait in the queue again.
     /// </summary>
     /// <returns>Null if the update may be sent now; otherwise the reason.</returns>
-    private async Task<string?> ConfirmAsync(ChangeRun run, EffectClass effect, CancellationToken cancellationToken)
+    private async Task<string?> ConfirmAsync(ChangeRun run, CancellationToken cancellationToken)
     {
+        if (run.HasAwaitedSource)
+            return "the source may have a new commit";
+        // A request without a time has no reconciler.
+        if (run.Request.PublishedAt is null)
+            return null;
         if (HasNewerBlock(run))
             return NewerChange;
         if ((time.GetUtcNow() - run.ConfirmedAt)?.Duration() < MaxLatency)
@@ -133,10 +152,10 @@ internal sealed class WriteGate(
             if (turn == SharedConfirmation.Turn.Proceed)
                 return HasNewerBlock(run) ? NewerChange : null;
             await Task.Delay(CheckInterval, time, cancellationToken);
-            Enforce(run, effect, FactsOf(run));
+            Enforce(run, EffectClass.Irreversible, FactsOf(run));
         }
 
-        var doubt = await RequestConfirmationAsync(run, effect, cancellationToken);
+        var doubt = await RequestConfirmationAsync(run, cancellationToken);
         if (doubt is null)
             FindShared(run)?.Renew();
         return doubt;
@@ -163,30 +182,7 @@ internal sealed class WriteGate(
         SharedConfirmation Create() => new(commit.Sha, MaxLatency, time);
     }
 
-    /// <summary>Obtains a new <see cref="UpdateConfirmation"/> for each attempt of a finalization.</summary>
-    /// <inheritdoc cref="ConfirmAsync" path="/returns"/>
-    private async Task<string?> ConfirmFinalizationAsync(
-        ChangeRun run,
-        EffectClass effect,
-        CancellationToken cancellationToken
-    )
-    {
-        if (run.HasAwaitedSource)
-            return "the source may have a new commit";
-        if (run.Request.PublishedAt is null)
-            return null;
-
-        // A confirmation changes the status, which ends the next wait, so a failing write would fetch without a pause.
-        if (time.GetUtcNow() - run.ConfirmedAt < MaxRequestLatency)
-            await Task.Delay(MaxRequestLatency, time, cancellationToken);
-        return await RequestConfirmationAsync(run, effect, cancellationToken);
-    }
-
-    private async Task<string?> RequestConfirmationAsync(
-        Run run,
-        EffectClass effect,
-        CancellationToken cancellationToken
-    )
+    private async Task<string?> RequestConfirmationAsync(Run run, CancellationToken cancellationToken)
     {
         await caches.WaitForSyncAsync(cancellationToken);
         var hasStatus = UpdateConfirmation.IsSupportedBy(run.Request.Cause.ActiveCommit.Source, Observe());
@@ -200,7 +196,7 @@ internal sealed class WriteGate(
             return await ReportStepAsync(
                 run,
                 UpdateConfirmation.WorkFor(request),
-                () => AwaitConfirmationAsync(run, effect, token, cancellationToken),
+                () => AwaitConfirmationAsync(run, token, cancellationToken),
                 cancellationToken
             );
         }
@@ -241,12 +237,7 @@ internal sealed class WriteGate(
         }
     }
 
-    private async Task<string?> AwaitConfirmationAsync(
-        Run run,
-        EffectClass effect,
-        string token,
-        CancellationToken cancellationToken
-    )
+    private async Task<string?> AwaitConfirmationAsync(Run run, string token, CancellationToken cancellationToken)
     {
         var source = run.Request.Cause.ActiveCommit.Source;
         var start = time.GetTimestamp();
@@ -255,7 +246,8 @@ internal sealed class WriteGate(
         {
             await Task.Delay(CheckInterval, time, cancellationToken);
             // The DeletionCheck that follows the confirmation of a deletion asks for the other facts.
-            Enforce(run, effect, run is ChangeRun change ? FactsOf(change) : new() { IsSuperseded = run.IsSuperseded });
+            var facts = run is ChangeRun change ? FactsOf(change) : new() { IsSuperseded = run.IsSuperseded };
+            Enforce(run, EffectClass.Irreversible, facts);
             if (inbox.HasReceived(token) || UpdateConfirmation.IsReportedBy(source, token, Observe()))
             {
                 run.ConfirmedAt = time.GetUtcNow();

@@ -1,5 +1,4 @@
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
@@ -11,9 +10,6 @@ internal abstract class OperationHandler
 {
     /// <summary>The value of <see cref="OperationKey.Type"/>. It is stored, so it must not change.</summary>
     public abstract string Type { get; }
-
-    /// <summary>Selects what keeps the operation from starting. It must include approvals.</summary>
-    public virtual EffectClass StartEffect => EffectClass.IrreversibleUpdate;
 
     /// <summary>
     /// Whether an interrupted operation sends its write again, because the server has no evidence of it. A running

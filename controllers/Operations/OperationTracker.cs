@@ -3,7 +3,6 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
@@ -53,7 +52,7 @@ internal sealed class OperationTracker(
             await operation.ReviewAsync(run.Request.Approval, cancellationToken);
             var result = operation.Record.IsFinished
                 ? null
-                : await TakeStepAsync(run, handler, operation, step, cancellationToken);
+                : await TakeStepAsync(run, operation, step, cancellationToken);
             if (!operation.Record.IsFinished)
                 return (result, null);
 
@@ -119,17 +118,15 @@ internal sealed class OperationTracker(
 
     private async Task<StepResult> TakeStepAsync(
         ChangeRun run,
-        OperationHandler handler,
         TrackedOperation operation,
         Func<TrackedOperation, Task<StepResult>> step,
         CancellationToken cancellationToken
     )
     {
         // The gate of the write adds the other facts. It ignores a suspension from Git, which must hold an operation.
-        var facts = run.Resource.Live is { } live ? Suspension.FactsOf(live) : GateFacts.None;
-        var obstacle = operation.Record.IsWaiting ? operation.Decide(handler.StartEffect, facts) : null;
-        if (obstacle is { Blocker: Blocker.Approval })
-            return new StepResult.Requeue(NeededApproval.Code, obstacle.Message);
+        var obstacle = operation.Record.IsWaiting && run.Resource.Live is { } live ? Suspension.FindOwn(live) : null;
+        if (obstacle is null && operation.Record is { IsWaiting: true, MissingApproval: { } missing })
+            return new StepResult.Requeue(NeededApproval.Code, missing);
 
         try
         {

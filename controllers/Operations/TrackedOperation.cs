@@ -1,5 +1,4 @@
 using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
@@ -18,17 +17,6 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
     public KafkaOperation Record { get; private set; } = record;
 
     public KafkaOperationStatus Status => Record.Status;
-
-    /// <summary>Asks the gate, with the cancellation and the approval of the record added to the facts.</summary>
-    public Denial? Decide(EffectClass effect, GateFacts facts) =>
-        EffectGate.Decide(
-            effect,
-            facts with
-            {
-                IsCanceled = Record.IsCancelRequested,
-                MissingApproval = Record.MissingApproval,
-            }
-        );
 
     /// <summary>
     /// Records that a write follows, which has passed the gate. A cancellation since the record was read causes a
@@ -124,7 +112,7 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
         if (!Record.IsWaiting)
             return;
 
-        if (Decide(EffectClass.IrreversibleUpdate, GateFacts.None) is { Blocker: Blocker.Cancellation })
+        if (Record.IsCancelRequested)
         {
             var author = Record.AuthorOf(KafkaOperation.CancelAnnotation);
             await FinishAsync(OperationPhase.Canceled, $"{author} canceled it", cancellationToken);

@@ -1,5 +1,4 @@
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -26,7 +25,7 @@ internal sealed class HoldGuard(WatchCaches caches, IKubernetesApi kubernetes, R
     )
     {
         var hold = run.Request.Hold ?? await FindLiveHoldAsync(run.Desired.Value, cancellationToken);
-        if (hold is null || EffectGate.Decide(EffectClass.Update, new() { Restore = hold }) is null)
+        if (hold is null)
             return null;
         if (await resources.ApplyAsync(run, cancellationToken) is { } obsolete)
             return obsolete;

@@ -139,6 +139,10 @@ internal sealed class OutcomeReporter(
             workTracker.Set(run.Request.Resource, work with { WaitingFor = reason });
     }
 
+    /// <inheritdoc cref="WorkTracker.SetPause"/>
+    public void ReportPause(ResourceKey resource, string waitingFor, string? remedy) =>
+        workTracker.SetPause(resource, waitingFor, remedy);
+
     /// <summary>Reports only in the status what a change is waiting for.</summary>
     public void ReportWaiting(ResourceKey resource, string reason)
     {

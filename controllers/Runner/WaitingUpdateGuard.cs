@@ -1,5 +1,4 @@
 using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -22,7 +21,7 @@ internal sealed class WaitingUpdateGuard(LeaderFence fence, WriteGate gate, IKub
             return null;
         if (!HasOtherManifest(run.Resource.Live, run))
             return null;
-        if (!IsSuspended(run) && !await fence.HasTermEndedAsync(run.Request, cancellationToken))
+        if (gate.FactsOf(run).Pauses.IsEmpty && !await fence.HasTermEndedAsync(run.Request, cancellationToken))
             return null;
 
         // A change that has started must continue, and not every controller tracks its write of the resource.
@@ -33,6 +32,4 @@ internal sealed class WaitingUpdateGuard(LeaderFence fence, WriteGate gate, IKub
 
     private static bool HasOtherManifest(KubeObject? live, ChangeRun run) =>
         live is not null && live.Annotation(MetadataKeys.DesiredHash) != run.Desired.Hash;
-
-    private bool IsSuspended(ChangeRun run) => EffectGate.Decide(EffectClass.NewChange, gate.FactsOf(run)) is not null;
 }

@@ -30,6 +30,16 @@ internal sealed class WorkTracker
         Changed?.Invoke(key);
     }
 
+    /// <summary>Replaces the last step when a change is paused, and when it continues.</summary>
+    /// <param name="remedy">Null if the change is not paused.</param>
+    public void SetPause(ResourceKey key, string waitingFor, string? remedy)
+    {
+        if (remedy == Get(key)?.Remedy)
+            return;
+        var step = remedy is null ? "the change continues" : "the change is paused";
+        Set(key, new Work(step) { WaitingFor = waitingFor, Remedy = remedy });
+    }
+
     /// <summary>Removes the entry, unless other work has replaced it.</summary>
     public void Remove(ResourceKey key, Work work)
     {

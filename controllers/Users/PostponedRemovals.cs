@@ -4,7 +4,6 @@ using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
@@ -130,9 +129,6 @@ internal sealed class PostponedRemovals(
         if (successors.Exists(user => user.Status?.UserName is null) || operation.Record.MissingApproval is not null)
             return;
         if (server.Uid == removal.ClusterUid && store.Now < removal.Deadline)
-            return;
-        var facts = new GateFacts { SuspendedResource = Suspension.IsAnnotated(server) ? cluster : null };
-        if (operation.Decide(EffectClass.Revocation, facts) is not null)
             return;
 
         try

@@ -276,6 +276,9 @@ spec:
                             summary:
                               description: The message without the cause and the next step.
                               type: string
+                        remedy:
+                          description: Why the change is paused, and how to continue it.
+                          type: string
                         step:
                           description: The step of a change that waits.
                           type: string

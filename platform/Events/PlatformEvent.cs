@@ -117,6 +117,10 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool HasNewRequest { get; init; }
 
+        /// <summary>The restarts of the whole change, including earlier attempts. Absent if it needs none.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public int Restarts { get; init; }
+
         /// <summary>Whether only the file of the manifest has changed. Absent from the JSON when false.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsOnlyMove { get; init; }
@@ -221,6 +225,10 @@ public abstract record PlatformEvent
     public sealed record ChangeUnblocked(ResourceKey Resource, string Reason, DateTimeOffset Since) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.unblocked.v1";
+
+        /// <summary>The commit that has restored the manifest of a waiting deletion. Absent for other blocks.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Commit? RestoredBy { get; init; }
 
         /// <summary>The approval that has ended the block. Absent if none has.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -24,6 +24,11 @@ public sealed class DelayedDeletionOperation : OperationType
 
     public override bool IsCancelable => true;
 
+    /// <summary>Returns whether an event records the cancellation of such an operation.</summary>
+    public static bool IsCanceledBy(PlatformEvent data) =>
+        data is PlatformEvent.OperationDecided { Decision: nameof(OperationPhase.Canceled) } decided
+        && decided.Operation.Contains($"/{Instance.Name}-", StringComparison.Ordinal);
+
     public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
     {
         if (!DeletionDelays.HasStarted(live) || DeletionDelays.DeadlineOf(live) is null)

@@ -34,7 +34,7 @@ internal static class PolicyGate
     private static BlockReason? Check(Change change, PlanPolicy policy) =>
         policy switch
         {
-            { IsPaused: true } => Suspension.Block(new() { IsReconcilerPaused = true }),
+            { IsPaused: true } => new BlockReason(Paused, "reconciliation is paused; resume it to apply this change"),
             { RestoreDrift: false } when MayOverwriteDrift(change) => new BlockReason(
                 DriftReportOnly,
                 $"{DescribeFields(change)} changed in the cluster, and drift is only reported; "

@@ -53,35 +53,31 @@ public static class Suspension
         $"gitopskafka resume {ResourceKinds.Get(key.Kind).Singular}/{key.Name} -n {key.Namespace}";
 
     /// <summary>
-    /// Returns the suspensions that would block a revert of a requested change. An annotation from Git does not count,
-    /// because the change itself may have applied it.
+    /// Returns the suspension that would block a revert of a requested change, or null. An annotation from Git does not
+    /// count, because the change itself may have applied it.
     /// </summary>
     /// <param name="source">Null if the resource is not managed by Git.</param>
-    public static GateFacts FactsOfRequest(KubeObject? live, ResourceKey? source, ObservedState observed) =>
-        (live is null || IsSource(live.Key.Type.Kind) || IsAnnotatedInGit(live) ? GateFacts.None : FactsOf(live)) with
-        {
-            SuspendedSource = source is not null && IsSuspended(source, observed) ? source : null,
-        };
+    public static Pause? FindForRequest(KubeObject? live, ResourceKey? source, ObservedState observed) =>
+        (live is null || IsSource(live.Key.Type.Kind) || IsAnnotatedInGit(live) ? null : FindOwn(live))
+        ?? (source is not null && IsSuspended(source, observed) ? PauseOf(source) : null);
 
-    /// <summary>Returns the suspensions that apply to a write of a loop. A label names the source.</summary>
+    /// <summary>Returns the suspension that stops the writes of a loop, or null. A label names the source.</summary>
     /// <param name="observed">The watch caches.</param>
-    public static GateFacts FactsOf(KubeObject live, ObservedState observed) =>
-        FactsOf(live) with
-        {
-            SuspendedSource = SourcesIn(observed)
-                .Where(source => MetadataKeys.SourceLabelOf(source) == live.Label(MetadataKeys.Source))
-                .FirstOrDefault(source => IsSuspended(source, observed)),
-        };
+    public static Pause? Find(KubeObject live, ObservedState observed) =>
+        FindOwn(live)
+        ?? SourcesIn(observed)
+            .Where(source => MetadataKeys.SourceLabelOf(source) == live.Label(MetadataKeys.Source))
+            .Where(source => IsSuspended(source, observed))
+            .Select(PauseOf)
+            .FirstOrDefault();
 
-    /// <summary>Returns only the suspension of the resource itself.</summary>
-    public static GateFacts FactsOf(KubeObject live) =>
-        new() { SuspendedResource = IsAnnotated(live) ? ResourceKinds.ResourceOf(live.Key) : null };
+    /// <summary>Returns the suspension of the resource itself, or null.</summary>
+    public static Pause? FindOwn(KubeObject live) =>
+        IsAnnotated(live) ? PauseOf(ResourceKinds.ResourceOf(live.Key)) : null;
 
     /// <summary>Returns the block for all changes of a source, or null if the source has no annotation.</summary>
     internal static BlockReason? CheckSource(ResourceKey source, ObservedState observed) =>
-        FindSource(source, observed) is { } live && IsAnnotated(live)
-            ? Block(new() { SuspendedSource = source })
-            : null;
+        FindSource(source, observed) is { } live && IsAnnotated(live) ? Block(source) : null;
 
     /// <summary>Returns the block for a change of a suspended resource, or null if the change may proceed.</summary>
     internal static BlockReason? CheckResource(Change change, ObservedState observed)
@@ -101,7 +97,7 @@ public static class Suspension
             && IsAnnotatedInGit(live)
         )
             return null;
-        return Block(new() { SuspendedResource = change.Key });
+        return Block(change.Key);
     }
 
     /// <summary>Blocks a change that is not blocked yet if its resource or its source is suspended.</summary>
@@ -114,8 +110,13 @@ public static class Suspension
         return block is null ? change : change with { Blocked = block };
     }
 
-    internal static BlockReason? Block(GateFacts facts) =>
-        EffectGate.Decide(EffectClass.NewChange, facts)?.ToBlock(BlockCode);
+    private static BlockReason Block(ResourceKey key) => new(BlockCode, PauseOf(key).Message);
+
+    private static Pause PauseOf(ResourceKey key)
+    {
+        var subject = IsSource(key.Kind) ? $"{key}" : "this resource";
+        return new($"{key} to be resumed", $"{subject} is suspended; to apply this change, run: {ResumeCommand(key)}");
+    }
 
     private static bool IsSuspended(ResourceKey source, ObservedState observed) =>
         FindSource(source, observed) is { } live && IsActive(live);

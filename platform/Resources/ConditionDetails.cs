@@ -16,6 +16,9 @@ public sealed record ConditionDetails
     [Description("What the step waits for.")]
     public string? WaitingFor { get; init; }
 
+    [Description("Why the change is paused, and how to continue it.")]
+    public string? Remedy { get; init; }
+
     [Description("The request of a worker that the reconciler confirms an irreversible change.")]
     public ConfirmationRequest? Confirmation { get; init; }
 

@@ -18,6 +18,9 @@ public sealed record Work(string Step, BlockReason? Failure = null)
     /// </summary>
     public string? WaitingFor { get; init; }
 
+    /// <summary>Why the work is paused, and how to continue it; null if it is not paused.</summary>
+    public string? Remedy { get; init; }
+
     /// <summary>The hold under which the last change ended; null if there was none.</summary>
     public Hold? Hold { get; init; }
 
@@ -36,6 +39,7 @@ public sealed record Work(string Step, BlockReason? Failure = null)
         {
             Step = Step,
             WaitingFor = WaitingFor,
+            Remedy = Remedy,
             Confirmation = Confirmation,
         };
         return progress with { Details = details };

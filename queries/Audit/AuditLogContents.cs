@@ -73,6 +73,7 @@ public sealed record AuditLogContents(ImmutableArray<AuditLogEntry> Entries, int
                     is PlatformEvent.ChangeRequested
                         or PlatformEvent.ChangeBlocked
                         or PlatformEvent.ChangeUnblocked
+                || DelayedDeletionOperation.IsCanceledBy(envelope.Data)
             )
             .OrderBy(envelope => envelope.Time)
             .ToLookup(envelope => envelope.Subject);

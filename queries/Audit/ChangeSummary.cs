@@ -65,6 +65,7 @@ public sealed record ChangeSummary(ChangeHistory History)
             (PlatformEvent.ChangeSuperseded or PlatformEvent.ChangeRequested, _) => "superseded",
             (PlatformEvent.ChangeBlocked, _) => "superseded",
             (PlatformEvent.ChangeUnblocked or PlatformEvent.RevisionObserved, _) => "withdrawn",
+            (PlatformEvent.OperationDecided, _) => "withdrawn",
             (PlatformEvent.ChangeUnchanged, _) => "unchanged",
             (_, { Requested: null, Blocked: not null }) => "blocked",
             (_, { LastFailure: not null }) => "retrying",
@@ -94,6 +95,9 @@ public sealed record ChangeSummary(ChangeHistory History)
             PlatformEvent.ChangeFailed failed => $"{failed.Message} [{failed.Reason}]",
             PlatformEvent.ChangeBlocked next when History.Outcome is not null =>
                 $"by change {EventText.ShortId(next.ChangeId)}",
+            PlatformEvent.ChangeUnblocked { RestoredBy: { } commit } =>
+                $"commit {commit.ShortSha} restored the manifest, so the resource is not deleted",
+            PlatformEvent.OperationDecided canceled => canceled.Message,
             PlatformEvent.ChangeUnblocked ended => $"reverted or replaced while it was blocked [{ended.Reason}]",
             PlatformEvent.RevisionObserved revision => $"no longer planned in commit {revision.Commit.ShortSha}",
             PlatformEvent.ChangeBlocked blocked => $"{blocked.Reason.Explanation} [{blocked.Reason.Code}]",

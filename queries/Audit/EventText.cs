@@ -34,6 +34,7 @@ public static class EventText
                 .Cause
                 .Commit,
             PlatformEvent.DriftDetected drift => drift.Commit,
+            PlatformEvent.ChangeUnblocked ended => ended.RestoredBy,
             _ => null,
         };
 

@@ -26,6 +26,9 @@ public sealed record ClusterProgress(
     /// <summary>Null if the change is not paused.</summary>
     public PauseCause? Pause { get; init; }
 
+    /// <summary>Why the change is paused and how to continue it, if the status reports that.</summary>
+    public string? Remedy { get; init; }
+
     /// <summary>The change in the audit log; null if the audit log is unavailable or has no open change.</summary>
     public ChangeItem? Change { get; init; }
 
@@ -44,6 +47,9 @@ public enum PauseCause
 
     /// <summary>The cluster has the annotation that pauses restarts.</summary>
     Annotation,
+
+    /// <summary>A suspension, a hold, a window or a soak time, which <see cref="ClusterProgress.Remedy"/> names.</summary>
+    Other,
 }
 
 /// <param name="Problem">Why the node is down; null if it is running or starting.</param>

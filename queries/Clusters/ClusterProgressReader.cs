@@ -53,9 +53,11 @@ internal static class ClusterProgressReader
             ));
         // The audit log counts a restart when it begins, so the pods are the better source for restarts.
         var countsNodes = !restarts.IsEmpty && moves.Count == 0;
+        var remedy = condition?.Details?.Remedy;
         return new ClusterProgress(step, waitingFor, restarts, [.. rows], moves.Count)
         {
-            Pause = PauseOf(live, change, mayRestart: pods is null || !restarts.IsEmpty),
+            Pause = PauseOf(live, change, remedy, mayRestart: pods is null || !restarts.IsEmpty),
+            Remedy = remedy,
             MovingBrokers = CountByBroker(moves),
             CountsNodes = countsNodes,
             Change = change,
@@ -80,10 +82,12 @@ internal static class ClusterProgressReader
         ];
     }
 
-    private static PauseCause? PauseOf(KubeObject live, ChangeItem? change, bool mayRestart)
+    private static PauseCause? PauseOf(KubeObject live, ChangeItem? change, string? remedy, bool mayRestart)
     {
-        if (mayRestart && RollingRestartPause.IsSetOn(live))
+        if (mayRestart && ClusterGateFacts.AreRestartsPaused(live))
             return PauseCause.Annotation;
+        if (remedy is not null)
+            return PauseCause.Other;
         return change is { IsPaused: true } ? PauseCause.ErrorBudget : null;
     }
 
@@ -91,7 +95,7 @@ internal static class ClusterProgressReader
     private static ImmutableArray<NodeRestart> RestartsOf(KafkaCluster cluster, KubeObject live, ObservedState pods)
     {
         var nodes = ClusterNodes.Of(cluster, pods);
-        var held = RollingRestartHold.Of(live);
+        var held = ClusterGateFacts.HeldPodsOf(live);
         var restarts = nodes
             .Nodes.Where(node => !node.IsBeingRemoved)
             .Select(node => new NodeRestart(node.Pod.Name, PhaseOf(node.Pod, live, pods, held), node.Pod.FailureReason))
@@ -114,7 +118,7 @@ internal static class ClusterProgressReader
         ];
     }
 
-    private static RestartPhase PhaseOf(PodView pod, KubeObject live, ObservedState pods, ImmutableArray<string> held)
+    private static RestartPhase PhaseOf(PodView pod, KubeObject live, ObservedState pods, string[] held)
     {
         if (pod.IsTerminating)
             return RestartPhase.Stopping;

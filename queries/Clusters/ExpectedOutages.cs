@@ -43,7 +43,7 @@ internal static class ExpectedOutages
 
     private static bool CanRestartTogether(List<NodeStatus> down, KubeObject live)
     {
-        if (RollingRestartPause.IsSetOn(live))
+        if (ClusterGateFacts.AreRestartsPaused(live))
             return false;
         var isOneRack = down.TrueForAll(node => node.Rack is not null && node.Rack == down[0].Rack);
         return down.Count == 1 || (isOneRack && live.At("spec", "rolling", "maxUnavailable") is not null);

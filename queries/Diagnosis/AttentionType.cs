@@ -16,7 +16,7 @@ public enum AttentionType
     /// <summary>The resource was changed outside Git, and that change is not reverted.</summary>
     Drifted,
 
-    /// <summary>The resource has waited unusually long for a worker or for its deletion.</summary>
+    /// <summary>A deletion is delayed, or the resource has waited unusually long for a worker or a finalizer.</summary>
     Waiting,
 
     /// <summary>An automatic action is waiting or only recommended, or a volume will soon be full.</summary>

@@ -128,6 +128,8 @@ internal sealed class FindingClassifier(Func<ResourceKey, KubeObject?> find, Dat
         // A suspension is an error only if it blocks a change, and it then counts as that block.
         if (finding.Reason == ResourceFindings.Suspended)
             return finding.Level == StatusLevel.Error ? AttentionType.Blocked : AttentionType.Suspended;
+        if (DeletionDelays.IsCauseOf(finding.Reason) && !live.IsTerminating && !DeletionDelays.HasNoEnd(live))
+            return AttentionType.Waiting;
         if (finding.Condition == ReportedBlock.ConditionType)
             return finding.Reason == "DriftReportOnly" ? AttentionType.Drifted : AttentionType.Blocked;
         if (IsHealthCheck(finding))

@@ -181,10 +181,9 @@ public static class ResourceFindings
             };
         }
 
-        var wait =
-            live.Annotation(MetadataKeys.Paused) == "true"
-                ? $"Restarts are paused. To continue them, remove the annotation {MetadataKeys.Paused}."
-                : "Wait. The change is in progress.";
+        var wait = live.FindTrueCondition("Reconciling")?.Details?.Remedy is [var initial, .. var remainder]
+            ? $"{char.ToUpperInvariant(initial)}{remainder}."
+            : "Wait. The change is in progress.";
         var fallback = level == StatusLevel.Warning ? wait : "Follow the message.";
         return finding with { Remedy = finding.Remedy ?? fallback };
     }

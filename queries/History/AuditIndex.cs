@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History.Index;
@@ -48,6 +50,9 @@ public sealed class AuditIndex : IDisposable
     /// <summary>The kinds and namespaces that events have referred to, including deleted namespaces.</summary>
     public ImmutableHashSet<ReadGrant> Scopes => _visible.Scopes;
 
+    /// <summary>Returns a live resource, or null if it is unknown.</summary>
+    public Func<ResourceKey, KubeObject?> FindLive { get; init; } = _ => null;
+
     /// <summary>Why a query could not read the scratch file; null if none failed since the index was cleared.</summary>
     internal string? Damage { get; private set; }
 
@@ -81,8 +86,11 @@ public sealed class AuditIndex : IDisposable
         ];
 
     /// <summary>Returns changes, newest first unless the filter sorts them by attention.</summary>
-    public Slice<ChangeItem> Changes(Viewer viewer, ChangeFilter filter, int skip, int take) =>
-        Read(store => new ChangeSearch(store, viewer).Find(filter, skip, take, ChangeItems.Brief));
+    public Slice<ChangeItem> Changes(Viewer viewer, ChangeFilter filter, int skip, int take)
+    {
+        var found = Read(store => new ChangeSearch(store, viewer).Find(filter, skip, take, ChangeItems.Brief));
+        return found with { Items = [.. found.Items.Select(WithLiveState)] };
+    }
 
     /// <summary>Returns the newest changes of a resource.</summary>
     public ResourceHistoryModel HistoryOf(Viewer viewer, ResourceKey resource) =>
@@ -188,6 +196,29 @@ public sealed class AuditIndex : IDisposable
 
         _live?.PublishToAll();
     }
+
+    /// <summary>Adds what only the live resource reports: a pause, and the deadline of a deletion.</summary>
+    internal ChangeItem WithLiveState(ChangeItem change) =>
+        change.State switch
+        {
+            ChangeState.Running
+                when FindLive(change.Resource)?.FindTrueCondition("Reconciling")
+                    is { Details.Remedy: not null } paused => change with
+            {
+                IsPaused = true,
+                Remark = paused.Message,
+            },
+            ChangeState.Delayed when FindLive(change.Resource) is { } live && DeletionDelays.IsReported(live) =>
+                change with
+                {
+                    Remark = Removals.BlockOf(live)!.Reason.Explanation,
+                },
+            ChangeState.Canceled => change with
+            {
+                Remark = "the deletion was canceled, so the resource is kept; restore its manifest",
+            },
+            _ => change,
+        };
 
     /// <summary>Runs a query while no record is added.</summary>
     internal T Read<T>(Func<AuditStore, T> query)

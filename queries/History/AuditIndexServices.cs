@@ -1,6 +1,8 @@
+using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History.Feed;
 using GitOpsKafka.Queries.History.Verification;
 using GitOpsKafka.Queries.Live;
+using GitOpsKafka.Queries.Resources;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -16,7 +18,10 @@ public static class AuditIndexServices
             provider.GetRequiredService<TimeProvider>(),
             provider.GetService<LiveUpdates>(),
             provider.GetService<AuditIndexOptions>()
-        ));
+        )
+        {
+            FindLive = key => provider.GetService<LiveResources>()?.Find(Viewer.Unrestricted, key)?.Live,
+        });
         services.TryAddSingleton(provider => new VerificationMonitor(provider.GetService<LiveUpdates>()));
         return services;
     }

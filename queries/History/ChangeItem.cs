@@ -51,7 +51,7 @@ public sealed record ChangeItem(string Id, ResourceKey Resource, ChangeState Sta
     /// <summary>The last step that a worker reported.</summary>
     public ChangeStep? Progress { get; init; }
 
-    /// <summary>Whether the change waits because an error budget burns too fast.</summary>
+    /// <summary>Whether the change waits for a pause, a maintenance window, a soak time or an error budget.</summary>
     public bool IsPaused { get; init; }
 
     /// <summary>What the canary measured during the change; null if it measured nothing.</summary>

@@ -14,6 +14,12 @@ public enum ChangeState
 
     /// <summary>The change was requested, and no worker has started it.</summary>
     Pending,
+
+    /// <summary>The deletion waits for the end of a deletion delay.</summary>
+    Delayed,
+
+    /// <summary>A user has canceled the delayed deletion, so the resource stays although Git lacks it.</summary>
+    Canceled,
     Applied,
 
     /// <summary>The live state already matched the change.</summary>
@@ -31,6 +37,10 @@ public static class ChangeStates
     public static ImmutableArray<ChangeState> Open { get; } =
     [ChangeState.Retrying, ChangeState.Running, ChangeState.Pending];
 
+    /// <summary>The states of a change that the reconciler does not request.</summary>
+    public static ImmutableArray<ChangeState> Held { get; } =
+    [ChangeState.Blocked, ChangeState.Delayed, ChangeState.Canceled];
+
     public static bool IsOpen(ChangeState state) =>
         state is ChangeState.Retrying or ChangeState.Running or ChangeState.Pending;
 
@@ -39,7 +49,7 @@ public static class ChangeStates
         {
             ChangeState.Applied => StatusLevel.Success,
             ChangeState.Failed or ChangeState.Blocked or ChangeState.Retrying => StatusLevel.Error,
-            ChangeState.Running or ChangeState.Pending => StatusLevel.Warning,
+            ChangeState.Running or ChangeState.Pending or ChangeState.Delayed => StatusLevel.Warning,
             _ => StatusLevel.Inactive,
         };
 }

@@ -10,6 +10,12 @@ public enum CommitState
     InProgress,
     Failed,
     Blocked,
+
+    /// <summary>A deletion waits for the end of its delay.</summary>
+    Delayed,
+
+    /// <summary>A user has canceled a delayed deletion.</summary>
+    Canceled,
     Applied,
 
     /// <summary>Later commits replaced all its changes.</summary>
@@ -41,7 +47,7 @@ public sealed record CommitItem(
         State switch
         {
             CommitState.Applied => StatusLevel.Success,
-            CommitState.InProgress => StatusLevel.Warning,
+            CommitState.InProgress or CommitState.Delayed => StatusLevel.Warning,
             CommitState.Rejected or CommitState.Failed or CommitState.Blocked => StatusLevel.Error,
             _ => StatusLevel.Inactive,
         };

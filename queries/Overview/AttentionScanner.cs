@@ -32,7 +32,7 @@ public sealed class AttentionScanner(
     /// <returns>The items, most urgent first, and why they may be incomplete.</returns>
     public (List<AttentionItem> Items, ImmutableArray<DataSourceProblem> Problems) Scan(Viewer viewer)
     {
-        var blocked = audit.Changes(viewer, new ChangeFilter { States = [ChangeState.Blocked] }, 0, MaxChanges);
+        var blocked = audit.Changes(viewer, new ChangeFilter { States = ChangeStates.Held }, 0, MaxChanges);
         var blockedChanges = ByResource(blocked);
         var pending = audit.Changes(
             viewer,

@@ -24,6 +24,9 @@ public sealed record ResourceState(string Name, StatusLevel Level, string Reason
     internal static StatusLevel LevelOfBlock(string reason) =>
         DeletionDelays.IsCauseOf(reason) ? StatusLevel.Warning : StatusLevel.Error;
 
+    private static string NameOfBlock(KubeObject live, string reason) =>
+        DeletionDelays.IsCauseOf(reason) && !DeletionDelays.HasNoEnd(live) ? "delayed" : "blocked";
+
     private static ResourceState OfConditions(KubeObject live)
     {
         if (live.FindCondition("Ready") is not { } ready)
@@ -31,7 +34,12 @@ public sealed record ResourceState(string Name, StatusLevel Level, string Reason
         var (name, level) = Classify(live, ready);
         // The resource is ready with its last applied spec, but a newer change is blocked.
         return name == "ready" && ReportedBlock.Of(live) is { Reason: var reason }
-            ? new ResourceState("blocked", LevelOfBlock(reason.Code), reason.Code, reason.Explanation)
+            ? new ResourceState(
+                NameOfBlock(live, reason.Code),
+                LevelOfBlock(reason.Code),
+                reason.Code,
+                reason.Explanation
+            )
             : new ResourceState(name, level, ready.Reason, ready.Message);
     }
 

@@ -14,6 +14,9 @@ internal sealed record ChangeAttempt(Change Change, Change Planned)
     /// <summary>The number of requests that were published for the same change.</summary>
     public int EarlierRequests { get; init; }
 
+    /// <summary>The restarts that the whole change needs, including those of its earlier requests.</summary>
+    public int Restarts { get; init; }
+
     /// <summary>Whether the newest commit of the source is unread or rejected.</summary>
     public bool IsHeadUnknown { get; init; }
 

@@ -49,6 +49,9 @@ internal sealed class OpenChange(ChangeAttempt attempt, KubeObject? live, long p
     /// <summary>The number of published requests, including the last one.</summary>
     public int Requests { get; } = attempt.EarlierRequests + (attempt.Change.Blocked is null ? 1 : 0);
 
+    /// <inheritdoc cref="ChangeAttempt.Restarts"/>
+    public int Restarts { get; } = attempt.Restarts;
+
     public long PublishedAt { get; } = publishedAt;
 
     /// <summary>The last time at which a worker may have written for the change.</summary>

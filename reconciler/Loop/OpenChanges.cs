@@ -211,6 +211,7 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
         var attempt = new ChangeAttempt(change, change)
         {
             Violations = violations,
+            Restarts = Math.Max(open?.Restarts ?? 0, change.Effects.Sum(effect => effect.CountRestarts())),
             IsHeadUnknown = _observed.Head != HeadState.Current,
             HasNewRequest = _arrivals.HasNewRequest(change),
         };
@@ -228,6 +229,14 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
         };
         return attempt with { Change = continued, EarlierRequests = open.Requests, IsDriftReported = !hasNewDrift };
     }
+
+    /// <summary>Returns the commit that has restored the manifest of a waiting deletion, or null if none has.</summary>
+    public Commit? FindRestoringCommit(ResourceKey key, Revision revision) =>
+        FindLive(key) is { } live
+        && Removals.Of(live) is not null
+        && revision.Resources.TryGetValue(key, out var desired)
+            ? _origins.FindLastChange(desired)
+            : null;
 
     public void RecordPublished(IEnumerable<ChangeAttempt> attempts)
     {

@@ -171,7 +171,9 @@ internal sealed class Reconciler(
     {
         var changes = Array.ConvertAll(attempts, attempt => attempt.Planned);
         var changeEvents = attempts.SelectMany(attempt => ReconcilerEvents.Of(attempt, plan));
-        var events = endedBlocks.Select(ReconcilerEvents.Of).Concat(changeEvents);
+        var events = endedBlocks
+            .Select(block => ReconcilerEvents.Of(block, _open.FindRestoringCommit(block.Key, revision)))
+            .Concat(changeEvents);
         await PublishAsync(revision, plan, events, cancellationToken);
         requests.RecordPublished(plan, changes, endedBlocks);
         _plans.RecordRequested(changes);

@@ -33,10 +33,11 @@ internal static class ReconcilerEvents
         };
     }
 
-    public static PlatformEvent Of(ReportedBlock endedBlock) =>
+    public static PlatformEvent Of(ReportedBlock endedBlock, Commit? restoredBy) =>
         new PlatformEvent.ChangeUnblocked(endedBlock.Key, endedBlock.Reason.Code, endedBlock.Since)
         {
             Approval = endedBlock.Approval,
+            RestoredBy = restoredBy,
         };
 
     /// <summary>Returns the events for a change. Drift is reported before the change that reverts it.</summary>
@@ -78,6 +79,7 @@ internal static class ReconcilerEvents
             )
             {
                 Hold = change.Hold,
+                Restarts = attempt.Restarts,
                 EarlierRequests = attempt.EarlierRequests,
                 IsHeadUnknown = attempt.IsHeadUnknown,
                 HasNewRequest = attempt.HasNewRequest,

@@ -1,5 +1,4 @@
 using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
@@ -85,8 +84,8 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             || await AdviseAsync(item, cancellationToken) is not { } advice
         )
             return null;
-        if (EffectGate.Decide(EffectClass.AutomaticAction, Suspension.FactsOf(live, cached)) is { } denial)
-            return advice with { Obstacle = denial.WaitingFor };
+        if (Suspension.Find(live, cached) is { } pause)
+            return advice with { Obstacle = pause.WaitingFor };
         if (!context.Operations.CanBeRecorded)
             return advice with { Obstacle = "the CRD and the roles for KafkaOperation" };
         if (advice.Request.PendingIn(live) is not { } pending)

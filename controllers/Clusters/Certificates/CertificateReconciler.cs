@@ -3,7 +3,6 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
@@ -138,7 +137,7 @@ internal sealed class CertificateReconciler(
     {
         var desired = ClusterCertificates.Desired(cluster, observed, times)! with
         {
-            DefersRotations = EffectGate.Decide(EffectClass.CaRotation, Suspension.FactsOf(live, observed)) is not null,
+            DefersRotations = Suspension.Find(live, observed) is not null,
         };
         var writeBuilder = new CertificateSecretRenderer(cluster, live.Uid, desired);
         var started = ClusterCertificates.StartTimes(cluster, observed);

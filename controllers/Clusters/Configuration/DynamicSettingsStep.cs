@@ -169,7 +169,7 @@ internal sealed class DynamicSettingsStep(
         );
         if (run.DeletesRecordsSooner && !effect.Changes.All(IsMinIsr))
         {
-            await gate.RequireAsync(EffectClass.BrokerCleanup, cancellationToken);
+            await gate.RequireAsync(EffectClass.Irreversible, cancellationToken);
 
             // A broker may have stopped while the gate waited for the reconciler.
             if (

@@ -1,5 +1,4 @@
 using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
@@ -13,7 +12,7 @@ internal sealed class RecentRequestStep(WriteGate gate) : IClusterStep
 {
     private static readonly string[] ConfigPaths = ["spec.config", "spec.tieredStorage"];
 
-    public async Task<ClusterStepResult> ExecuteAsync(
+    public Task<ClusterStepResult> ExecuteAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
         CancellationToken cancellationToken
@@ -27,7 +26,7 @@ internal sealed class RecentRequestStep(WriteGate gate) : IClusterStep
             )
             && writes.Any(write => write.Desired.Key.Type == ResourceType.ConfigMaps)
         )
-            await gate.RequireAsync(EffectClass.RiskyConfiguration, cancellationToken);
-        return new ClusterStepResult.Continue(snapshot);
+            gate.RequireRecentRequest();
+        return Task.FromResult<ClusterStepResult>(new ClusterStepResult.Continue(snapshot));
     }
 }

@@ -52,7 +52,7 @@ internal sealed class VolumeGrowthStep(
         }
 
         await operation.StartAsync(cancellationToken);
-        var denial = EffectGate.Decide(EffectClass.VolumeChange, await pods.ReadFactsAsync(run, cancellationToken));
+        var denial = EffectGate.Decide(EffectClass.Reversible, await pods.ReadFactsAsync(run, cancellationToken));
         var (waits, hasWritten) = (new List<string>(), false);
         foreach (var volume in GrowingVolume.Of(ReadableClusters.Read(live), snapshot.Observed))
         {
@@ -141,7 +141,7 @@ internal sealed class VolumeGrowthStep(
         if (!isOffline)
         {
             var step = $"restart {node.Name} because of its expanded volume";
-            var deletion = new PodDeletion(EffectClass.RepairRestart, [node.Pod!])
+            var deletion = new PodDeletion(EffectClass.Reversible, [node.Pod!])
             {
                 BeforeAsync = () => reporter.ReportProgressAsync(run.Request, live, step, 1, 1, cancellationToken),
                 OnDeleted = pod => run.RecordOnce(new Effect.DeleteObject(key, pod.Uid)),

@@ -85,10 +85,10 @@ internal sealed class NodeReplacementStep(
             return new ClusterStepResult.Replan();
         }
 
-        var kind = ClusterRequest.Replace.FindAutomatic(live) is null
-            ? EffectClass.Replacement
-            : EffectClass.SelfHealing;
-        var obstacle = EffectGate.Decide(kind, await pods.ReadFactsAsync(run, cancellationToken), node.Name)?.WaitingFor
+        // A user who names a held node means to replace it.
+        string[] held = ClusterRequest.Replace.FindAutomatic(live) is null ? [] : [node.Name];
+        var facts = await pods.ReadFactsAsync(run, cancellationToken);
+        var obstacle = EffectGate.Decide(EffectClass.Reversible, facts, held)?.WaitingFor
             ?? NodeShutdown.Replacing(node, live, snapshot.Observed).FindObstacle(node.Name, health)
             ?? await FindUnmanagedPvcAsync(live, node, snapshot.Observed, cancellationToken)
             ?? await volumes.PrepareAsync(run, node, cancellationToken)
@@ -170,8 +170,9 @@ internal sealed class NodeReplacementStep(
         var wait = new ClusterStepResult.Wait($"the old pod and the old PVCs of {node.Name} to be deleted");
         if (record.MustDeletePod(node))
         {
-            var deletion = new PodDeletion(EffectClass.ReplacementCompletion, [node.Pod!])
+            var deletion = new PodDeletion(EffectClass.Reversible, [node.Pod!])
             {
+                Exemption = ShutdownExemption.BegunReplacement,
                 // A broker keeps running after its PVCs are deleted, and may since have become the last replica.
                 Shutdown = node.Pod!.NodeName is null ? null : NodeShutdown.Replacing(node, live, observed),
                 BeforeAsync = DeletePvcsAsync,

@@ -44,7 +44,7 @@ internal sealed class RemountStep(
         }
         else if (await FindDueNodeAsync(live, snapshot.Observed, effect, cancellationToken) is { } node)
         {
-            var deletion = new PodDeletion(EffectClass.RepairRestart, [node.Pod!])
+            var deletion = new PodDeletion(EffectClass.Reversible, [node.Pod!])
             {
                 // A node that still runs may not start again with its failed volume.
                 Shutdown = node.IsUp ? NodeShutdown.Replacing(node, live, snapshot.Observed) : null,

@@ -159,8 +159,9 @@ internal sealed class MigrationRollbackStep(
             return wait;
         if (pods.Count == 0)
             return null;
-        var deletion = new PodDeletion(EffectClass.ForcedRollback, [.. pods.Where(pod => !pod.IsTerminating)])
+        var deletion = new PodDeletion(EffectClass.Disruptive, [.. pods.Where(pod => !pod.IsTerminating)])
         {
+            Exemption = ShutdownExemption.ForcedRollback,
             OnDeleted = pod =>
                 run.RecordOnce(
                     new Effect.DeleteObject(

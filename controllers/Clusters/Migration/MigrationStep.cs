@@ -47,7 +47,7 @@ internal sealed class MigrationStep(
             record.Phase == DualWrite
             && MigrationReadiness.SoakWaitReason(run.Cluster, record, isApproved, time.GetUtcNow()) is { } soak
         )
-            return new ClusterStepResult.Wait(soak) { IsIntentional = true };
+            return ClusterStepResult.Wait.ForSoak(soak, "spec.upgrade.migrationSoak");
         try
         {
             return await AdvanceAsync(run, snapshot, record, cancellationToken);
@@ -93,7 +93,7 @@ internal sealed class MigrationStep(
             record = record with { ClusterId = zooKeeper.ClusterId, Controllers = cluster.Spec.Controllers!.Replicas };
         // Git may have reverted the migration since this change was requested.
         if (record.Phase == DualWrite)
-            await gate.RequireAsync(EffectClass.MigrationFinalization, cancellationToken);
+            await gate.RequireAsync(EffectClass.Irreversible, cancellationToken);
         return await writer.EnterAsync(run, snapshot, record, NextOf(record.Phase), cancellationToken);
     }
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Gating;
-
 namespace GitOpsKafka.Controllers.Clusters.Monitoring;
 
 /// <summary>Describes the next step of a change to the <see cref="PauseGate"/>.</summary>
@@ -18,7 +16,4 @@ internal sealed record PausableStep(
     int Done,
     int Total,
     Func<int, Task<bool>> TargetBrokerAsync
-)
-{
-    public EffectClass Effect { get; init; } = EffectClass.Move;
-}
+);

@@ -1,3 +1,5 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Sla;
 using GitOpsKafka.Platform.Events;
@@ -9,10 +11,10 @@ using GitOpsKafka.Platform.Sla;
 namespace GitOpsKafka.Controllers.Clusters.Monitoring;
 
 /// <summary>
-/// Pauses a rolling restart or a rebalance before its next step while an error budget burns too fast, and reports the
-/// pause and its end. Each decision is made from the probes, so a worker that takes over decides the same. Thread-safe.
+/// Pauses a rolling restart or a rebalance before its next step during a suspension, or while an error budget burns too
+/// fast. The latter is decided from the probes, so a worker that takes over decides the same. Thread-safe.
 /// </summary>
-internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter, TimeProvider time)
+internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter, WatchCaches caches, TimeProvider time)
 {
     /// <summary>The time that a canary needs to connect and send its first probes.</summary>
     private static readonly TimeSpan CanaryStartTime = TimeSpan.FromSeconds(10);
@@ -29,6 +31,7 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
         var now = time.GetUtcNow();
         var earlierStart = live is null ? null : ChangeStart.Of(live, run.Request);
         run.ChangeStart = earlierStart ?? now;
+        run.Restarts.OfResumedChange = earlierStart is null ? 0 : run.Request.Restarts;
         if (live is null || earlierStart is not { } start || run.Cluster.Canary() is null)
             return;
         var probes = await store.LoadAsync(live, cancellationToken);
@@ -50,6 +53,9 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
         await ResumeAsync(run, live, step, "the error budget no longer delays a step", cancellationToken);
     }
 
+    public Pause? FindSuspension(ClusterRun run, ClusterSnapshot snapshot) =>
+        RunFacts.FindSuspension(run, snapshot.Observed.Find(run.Desired.Manifest.Key), caches);
+
     /// <summary>Decides whether the next step may be taken.</summary>
     /// <returns>The wait; null if the step may be taken now.</returns>
     public async Task<ClusterStepResult.Wait?> CheckAsync(
@@ -59,6 +65,12 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
         CancellationToken cancellationToken
     )
     {
+        if (FindSuspension(run, snapshot) is { } suspension)
+        {
+            await ReleaseAsync(run, snapshot, cancellationToken);
+            return new ClusterStepResult.Wait(suspension.WaitingFor) { IsPaused = true, Remedy = suspension.Message };
+        }
+
         if (
             run.Cluster.Objectives() is not { Pause: { } policy } objectives
             || !objectives.Indicators.Any()
@@ -70,8 +82,7 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
         if (burn is null && step.Since is not null && IsCanaryStarting(run, probes))
             return new ClusterStepResult.Wait("the canary to measure the cluster") { IsPaused = true };
 
-        var denial = EffectGate.Decide(step.Effect, new() { BudgetWait = burn?.DescribeWait() });
-        var resumeReason = denial is null ? "the burn rate is below its limit" : await TryRepairAsync(run, step, burn!);
+        var resumeReason = burn is null ? "the burn rate is below its limit" : await TryRepairAsync(run, step, burn);
         if (resumeReason is not null)
         {
             await ResumeAsync(run, live, step, resumeReason, cancellationToken);
@@ -90,7 +101,7 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
         }
 
         // A changing number of bad probes ends the backoff of the wait, so the change resumes without a delay.
-        return new ClusterStepResult.Wait(denial!.WaitingFor) { IsPaused = true, Progress = $"{burn!.BadProbes}" };
+        return new ClusterStepResult.Wait(burn!.DescribeWait()) { IsPaused = true, Progress = $"{burn.BadProbes}" };
     }
 
     private async Task ResumeAsync(

@@ -11,6 +11,8 @@ namespace GitOpsKafka.Controllers.Clusters.Nodes;
 /// <param name="Pods">The pods that go down together.</param>
 internal sealed record PodDeletion(EffectClass Effect, ImmutableArray<PodView> Pods)
 {
+    public ShutdownExemption? Exemption { get; init; }
+
     /// <summary>Set if the node may return without its volumes, although its PVCs may not be deleted.</summary>
     public NodeShutdown? Shutdown { get; init; }
 

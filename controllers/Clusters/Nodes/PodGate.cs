@@ -55,7 +55,7 @@ internal sealed class PodGate(
         var decidedAt = deletion.DecidedAt;
         var state = RollingRestartState.Of(run.Cluster, snapshot.Nodes, snapshot.Observed, time.GetUtcNow());
         state = state with { Shutdown = deletion.Shutdown ?? state.Shutdown, Health = deletion.Health };
-        if (ShutdownDecision.Of(effect, pods, state) is RollingRestartAction.QueryHealth)
+        if (Decide() is RollingRestartAction.QueryHealth)
         {
             var cluster = ReadableClusters.Read(snapshot.Observed.Find(run.Desired.Manifest.Key)!);
             state = state with
@@ -65,8 +65,12 @@ internal sealed class PodGate(
             decidedAt = time.GetTimestamp();
         }
 
-        state = state with { Facts = await ReadFactsAsync(run, cancellationToken) };
-        switch (ShutdownDecision.Of(effect, pods, state))
+        var live = await kubernetes.GetAsync(run.Desired.Manifest.Key, cancellationToken);
+        state = state with
+        {
+            Facts = RunFacts.Of(run, live, caches).WithRestartPauses(live).WithWindows(run.Cluster, time.GetUtcNow()),
+        };
+        switch (Decide())
         {
             case RollingRestartAction.Wait wait:
                 return wait.Reason;
@@ -88,6 +92,14 @@ internal sealed class PodGate(
         }
 
         return null;
+
+        RollingRestartAction Decide() =>
+            deletion.Exemption switch
+            {
+                null => ShutdownDecision.Of(effect, pods, state),
+                ShutdownExemption.ForcedRollback => new RollingRestartAction.Restart(pods),
+                _ => ShutdownDecision.Of(effect, pods, state with { Facts = GateFacts.None }),
+            };
     }
 
     /// <summary>Decides whether the worker may end nodes for good, by a write to their StatefulSet.</summary>
@@ -97,15 +109,19 @@ internal sealed class PodGate(
         IEnumerable<string> pods,
         CancellationToken cancellationToken
     ) =>
-        EffectGate.Decide(EffectClass.NodeRemoval, await ReadFactsAsync(run, cancellationToken), pods) is { } denial
-            ? new ClusterStepResult.Wait(denial.WaitingFor) { IsPaused = true }
+        EffectGate.Decide(EffectClass.Reversible, await ReadFactsAsync(run, cancellationToken), pods) is { } denial
+            ? new ClusterStepResult.Wait(denial.WaitingFor)
+            {
+                IsPaused = true,
+                Remedy = denial.Blocker == Blocker.Pause ? denial.Message : null,
+            }
             : null;
 
     /// <summary>Reads the cluster again, because a user may have paused it while the step was querying Kafka.</summary>
     public async Task<GateFacts> ReadFactsAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         var live = await kubernetes.GetAsync(run.Desired.Manifest.Key, cancellationToken);
-        return RunFacts.Of(run, live, caches).WithAnnotations(live).WithWindows(run.Cluster, time.GetUtcNow());
+        return RunFacts.Of(run, live, caches).WithHolds(live);
     }
 
     /// <summary>Deletes by UID, so that a pod that was replaced in the meantime does not restart twice.</summary>

@@ -107,7 +107,7 @@ internal sealed class QuorumMembershipStep(
         if (NodeSplit.IsPointOfNoReturn(decision, cluster, quorum))
         {
             // Git may have reverted the split since it was requested, and a voter may fail during the confirmation.
-            await gate.RequireAsync(EffectClass.Finalization, cancellationToken);
+            await gate.RequireAsync(EffectClass.Irreversible, cancellationToken);
             quorum = await kafka.For(run.Cluster.Key).DescribeQuorumAsync(cancellationToken);
             decision = VoterDecision.Next(cluster, quorum);
         }

@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 namespace GitOpsKafka.Controllers.Clusters.Rolling;
 
 /// <summary>
-/// Counts the restarts of one run across the phases of a security change or a migration, each of which has its own
+/// Counts the restarts of one change across the phases of a security change or a migration, each of which has its own
 /// rolling restart. Not thread-safe.
 /// </summary>
 internal sealed class RestartCount
@@ -12,6 +12,9 @@ internal sealed class RestartCount
     private int _ofEarlierPhases;
     private int _ofPhase;
     private int _ofLaterPhases;
+
+    /// <summary>The restarts of the whole change, if this run resumes it; otherwise 0.</summary>
+    public int OfResumedChange { get; set; }
 
     public int Total => _ofEarlierPhases + _ofPhase + _ofLaterPhases;
 
@@ -25,9 +28,18 @@ internal sealed class RestartCount
         var progress = RollingRestartProgress.Of(pods, snapshot.Nodes);
         // Keep counting the controllers when only brokers remain.
         _ofPhase = Math.Max(_ofPhase, progress.Total);
-        _ofLaterPhases = (snapshot.Change?.Effects ?? [])
+        var effects = snapshot.Change?.Effects ?? [];
+        _ofLaterPhases = effects
             .Where(effect => effect is ClusterEffect.ConvertSecurity or ClusterEffect.Migrate)
             .Sum(effect => effect.CountRestarts());
+        if (OfResumedChange > 0)
+        {
+            var later = effects
+                .Where(effect => effect is not ClusterEffect.RestartNodes)
+                .Sum(effect => effect.CountRestarts());
+            _ofEarlierPhases = Math.Max(0, OfResumedChange - _ofPhase - later);
+        }
+
         return UntilEndOfPhase - progress.Remaining;
     }
 

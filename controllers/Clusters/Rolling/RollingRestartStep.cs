@@ -56,6 +56,7 @@ internal sealed class RollingRestartStep(
                 {
                     Progress = wait.Progress,
                     IsIntentional = wait.IsIntentional,
+                    Remedy = wait.Remedy,
                 };
             default:
                 return new ClusterStepResult.Wait("the nodes to be replaced");
@@ -72,8 +73,8 @@ internal sealed class RollingRestartStep(
     )
     {
         var decidedAt = time.GetTimestamp();
-        var effect = pods[0].IsDownOrNeverStarted ? EffectClass.DownRestart : EffectClass.Restart;
-        if (effect.IsStoppedBy(Blocker.ErrorBudget) && snapshot.Observed.Find(run.Desired.Manifest.Key) is { } live)
+        var effect = pods[0].IsDownOrNeverStarted ? EffectClass.Reversible : EffectClass.Disruptive;
+        if (effect == EffectClass.Disruptive && snapshot.Observed.Find(run.Desired.Manifest.Key) is { } live)
         {
             var since = ChangeStart.OfRestart(live, snapshot.Nodes, restart.Pods, snapshot.Observed, run.ChangeStart);
             // The restart may renew certificates, and an expired certificate would stop the cluster.
@@ -81,7 +82,7 @@ internal sealed class RollingRestartStep(
                 since = null;
             var restarted = run.Restarts.Update(snapshot);
             var step = new PausableStep("rolling restart", since, restarted, run.Restarts.Total, TargetBrokerAsync);
-            if (await pauses.CheckAsync(run, snapshot, step with { Effect = effect }, cancellationToken) is { } pause)
+            if (await pauses.CheckAsync(run, snapshot, step, cancellationToken) is { } pause)
                 return pause;
             if (await passwords.CheckAsync(run, cancellationToken) is { } repair)
                 return repair;
@@ -202,9 +203,13 @@ internal sealed class RollingRestartStep(
         ClusterRun run,
         ClusterEffect.RestartNodes? restart,
         ClusterSnapshot snapshot
-    ) =>
-        RollingRestartState.Of(run.Cluster, snapshot.Nodes, snapshot.Observed, time.GetUtcNow()) with
+    )
+    {
+        var state = RollingRestartState.Of(run.Cluster, snapshot.Nodes, snapshot.Observed, time.GetUtcNow());
+        return state with
         {
             Order = restart?.Pods ?? [],
+            Facts = state.Facts.With(pauses.FindSuspension(run, snapshot)),
         };
+    }
 }

@@ -57,7 +57,7 @@ internal sealed class AutoRebalanceLoop(AutomationContext context, IKafkaAdminPr
         var cluster = ReadableClusters.Read(item.Live);
         var facts = GateFacts.None.WithWindows(cluster, Context.Time.GetUtcNow());
         return cluster.Spec.Rebalance.Automatic is not { Mode: AutomationMode.Apply }
-            || EffectGate.Decide(EffectClass.AutomaticRebalance, facts) is not null
+            || EffectGate.Decide(EffectClass.Disruptive, facts) is not null
             || NodeObjects.Of(cluster, item.Observed).Any(node => !node.IsUp);
     }
 

@@ -62,7 +62,7 @@ internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, WriteGate g
         var toExpand = expansion.Pvcs.Where(pvc => pvc.NeedsResizeRequest).ToList();
         foreach (var pvc in toExpand)
         {
-            await gate.RequireAsync(EffectClass.VolumeChange, cancellationToken);
+            await gate.RequireAsync(EffectClass.Reversible, cancellationToken);
             var expanded = VolumeClaims.ToResizePatch(observed.Find(pvc.Pvc)!, pvc.Desired);
             await kubernetes.ApplyAsync(expanded, ObjectWriter.Options, cancellationToken);
             run.CompletedSteps.Add($"expand PVC {pvc}");

@@ -122,14 +122,14 @@ internal sealed class SecurityStep(
             case (_, Permissive):
                 // Git may have reverted the removal of the authorizer since this change was requested.
                 if (conversion.Phase == Enforced)
-                    await gate.RequireAsync(EffectClass.Finalization, cancellationToken);
+                    await gate.RequireAsync(EffectClass.Irreversible, cancellationToken);
                 await openAcls.AddAsync(run.Cluster.Key, cancellationToken);
                 run.RecordOnce("allow every client everything");
                 break;
             case (AllowingEveryone, _) or (Permissive, Enforced) or (Enforced, null):
                 // Git may have reverted the authorization since this change was requested.
                 if (conversion.AwaitsEnforcement)
-                    await gate.RequireAsync(EffectClass.Finalization, cancellationToken);
+                    await gate.RequireAsync(EffectClass.Irreversible, cancellationToken);
                 await openAcls.RemoveAsync(run.Cluster.Key, cancellationToken);
                 run.RecordOnce("remove the ACLs that allow every client everything");
                 break;

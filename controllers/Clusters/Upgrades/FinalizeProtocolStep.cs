@@ -38,11 +38,11 @@ internal sealed class FinalizeProtocolStep(
                 && FinalizeReadiness.WaitReason(snapshot.Nodes, DurationText.Parse(soak), time.GetUtcNow())
                     is { } soakWait
             )
-                return new ClusterStepResult.Wait(soakWait) { IsIntentional = true };
+                return ClusterStepResult.Wait.ForSoak(soakWait, "spec.upgrade.soak");
             if (await FindWaitReasonAsync(run, snapshot, cancellationToken) is { } reason)
                 return new ClusterStepResult.Wait(reason) { Progress = reason };
             // No client sends this write, so none calls the gate.
-            await gate.RequireAsync(EffectClass.Finalization, cancellationToken);
+            await gate.RequireAsync(EffectClass.Irreversible, cancellationToken);
             metadataCache.Set(snapshot.Observed.Find(run.Desired.Manifest.Key)!.Uid, effect.To);
             run.IsFinalizing = true;
             run.Record(effect);

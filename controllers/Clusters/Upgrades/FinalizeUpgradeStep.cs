@@ -71,7 +71,7 @@ internal sealed class FinalizeUpgradeStep(
             run.Cluster.Spec.Upgrade.Soak is { } soak
             && FinalizeReadiness.WaitReason(snapshot.Nodes, DurationText.Parse(soak), time.GetUtcNow()) is { } soakWait
         )
-            return new ClusterStepResult.Wait(soakWait) { IsIntentional = true };
+            return ClusterStepResult.Wait.ForSoak(soakWait, "spec.upgrade.soak");
         if (
             FinalizeReadiness.WaitReason(
                 run.Cluster,

@@ -334,7 +334,7 @@ public abstract record ClusterEffect : Effect
 
         public bool IsPausedBy(KubeObject? live) =>
             Pods.All(pod =>
-                EffectGate.Decide(EffectClass.Restart, GateFacts.None.WithAnnotations(live), pod) is not null
+                EffectGate.Decide(EffectClass.Disruptive, GateFacts.None.WithRestartPauses(live), pod) is not null
             );
     }
 

@@ -115,8 +115,8 @@ public sealed class ClusterKind
         RotationRequests.Annotation,
         ClusterCertificates.ClusterSecretAnnotation,
         ClusterCertificates.ClientsSecretAnnotation,
-        RollingRestartPause.Annotation,
-        RollingRestartHold.Annotation,
+        MetadataKeys.Paused,
+        MetadataKeys.Hold,
     ];
 
     public override ImmutableArray<string> SpecAnnotations { get; } =
@@ -200,7 +200,7 @@ public sealed class ClusterKind
 
     internal override TimeSpan? AllowedWaitOf(KubeObject live)
     {
-        if (RollingRestartPause.IsSetOn(live) || !RollingRestartHold.Of(live).IsEmpty)
+        if (ClusterGateFacts.AreRestartsPaused(live) || ClusterGateFacts.HeldPodsOf(live).Length > 0)
             return null;
         if (LiveRelatedResources.Read(live) is not KafkaCluster { Spec: var spec, Status: var status })
             return TimeSpan.Zero;

@@ -4,7 +4,6 @@ using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
@@ -103,7 +102,7 @@ public sealed record ExternalKafkaCluster : Resource, IClusterWithQuotas, IServe
         {
             HasStarted = WasReached,
             HasReadyBroker = ExternalReasons.IsUsable(live),
-            IsSuspended = EffectGate.Decide(EffectClass.CanaryUpdate, Suspension.FactsOf(live)) is not null,
+            IsSuspended = Suspension.IsAnnotated(live),
             ExternalClusterId = this.PinnedId() ?? "",
         };
 }

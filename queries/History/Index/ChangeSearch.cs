@@ -61,7 +61,7 @@ internal sealed class ChangeSearch(AuditStore store, Viewer viewer)
             if (number == 0)
                 continue;
             var change = _table.Changes[number];
-            if ((states & 1 << (int)change.State) == 0)
+            if ((states & 1 << (int)change.State) == 0 || (change.IsContinued && ids is null))
                 continue;
             if (commits?[change.Commit] == false || origins?[change.Origin] == false)
                 continue;

@@ -13,11 +13,27 @@ internal sealed class ChangeTracker(ChunkedList<EventRow> events, ChunkedList<Ch
     /// <summary>The change of each resource that is blocked now.</summary>
     private readonly Dictionary<int, int> _blocked = [];
 
+    /// <summary>The resources whose delayed deletion is canceled. A new reconciler reports its block again.</summary>
+    private readonly HashSet<int> _canceled = [];
+
     /// <param name="number">The number of the event that was just added.</param>
     public void Apply(int number)
     {
         var row = events[number];
-        if (row.Role is EventRole.Requested or EventRole.Blocked or EventRole.Unblocked)
+        if (row.Role == EventRole.DeletionCanceled)
+            CancelDelay(row.Resource);
+        else if (row.Role is EventRole.Requested or EventRole.Unblocked or EventRole.Restored)
+            _canceled.Remove(row.Resource);
+        if (row.Role is EventRole.Requested or EventRole.Blocked or EventRole.Delayed)
+            ContinueDelay(row);
+        if (
+            row.Role
+            is EventRole.Requested
+                or EventRole.Blocked
+                or EventRole.Delayed
+                or EventRole.Unblocked
+                or EventRole.Restored
+        )
             EndBlock(row.Resource);
         if (row.Change == 0 || row.Role == EventRole.Other)
             return;
@@ -50,13 +66,15 @@ internal sealed class ChangeTracker(ChunkedList<EventRow> events, ChunkedList<Ch
                     change.FirstStart = KeepIfLater(change.FirstStart, row);
                 change.Requested = number;
                 change.Blocked = 0;
+                change.IsContinued = false;
                 change.IsObsolete = false;
                 change.Progress = KeepIfLater(change.Progress, row);
                 change.Outcome = KeepIfLater(change.Outcome, row);
                 change.LastFailure = KeepIfLater(change.LastFailure, row);
                 break;
-            case EventRole.Blocked:
+            case EventRole.Blocked or EventRole.Delayed:
                 change.Blocked = number;
+                change.IsContinued = false;
                 change.IsObsolete = false;
                 _blocked[row.Resource] = row.Change;
                 break;
@@ -109,9 +127,28 @@ internal sealed class ChangeTracker(ChunkedList<EventRow> events, ChunkedList<Ch
         _lastRequested[request.Resource] = request.Change;
     }
 
+    private void CancelDelay(int resource)
+    {
+        _canceled.Add(resource);
+        // A cancellation can also stop a deletion that was already requested.
+        if (_blocked.TryGetValue(resource, out var number) || _lastRequested.TryGetValue(resource, out number))
+            changes[number].State = StateOf(changes[number]);
+    }
+
+    /// <summary>The request of a deletion gets another id than its delay had, although it is the same deletion.</summary>
+    private void ContinueDelay(in EventRow next)
+    {
+        if (_blocked.TryGetValue(next.Resource, out var number) && number != next.Change)
+        {
+            ref var delayed = ref changes[number];
+            delayed.IsContinued =
+                delayed.State is ChangeState.Delayed or ChangeState.Canceled && delayed.Commit == next.Commit;
+        }
+    }
+
     private void EndBlock(int resource)
     {
-        if (!_blocked.Remove(resource, out var number) || changes[number].State != ChangeState.Blocked)
+        if (!_blocked.Remove(resource, out var number) || !ChangeStates.Held.Contains(changes[number].State))
             return;
         changes[number].IsObsolete = true;
         changes[number].State = ChangeState.Withdrawn;
@@ -123,11 +160,17 @@ internal sealed class ChangeTracker(ChunkedList<EventRow> events, ChunkedList<Ch
     private ChangeState StateOf(ChangeRow change) =>
         events[change.Outcome].Role switch
         {
-            EventRole.Applied => ChangeState.Applied,
+            EventRole.Applied or EventRole.Restored => ChangeState.Applied,
             EventRole.Failed => ChangeState.Failed,
             EventRole.Unchanged => ChangeState.Unchanged,
+            EventRole.Superseded when _canceled.Contains(change.Resource) => ChangeState.Canceled,
             EventRole.Superseded or EventRole.Fenced or EventRole.Requested => ChangeState.Superseded,
             _ when change is { Requested: 0, Blocked: not 0, IsObsolete: true } => ChangeState.Withdrawn,
+            _ when change.Requested == 0 && events[change.Blocked].Role == EventRole.Delayed => _canceled.Contains(
+                change.Resource
+            )
+                ? ChangeState.Canceled
+                : ChangeState.Delayed,
             _ when change is { Requested: 0, Blocked: not 0 } => ChangeState.Blocked,
             _ when change.LastFailure != 0 => ChangeState.Retrying,
             _ when change.FirstStart != 0 || change.Progress != 0 => ChangeState.Running,

@@ -117,6 +117,10 @@ internal sealed class CommitSearch(AuditStore store, Viewer viewer)
             return CommitState.Failed;
         if ((states & Bit(ChangeState.Blocked)) != 0)
             return CommitState.Blocked;
+        if ((states & Bit(ChangeState.Delayed)) != 0)
+            return CommitState.Delayed;
+        if ((states & Bit(ChangeState.Canceled)) != 0)
+            return CommitState.Canceled;
         if ((states & (Bit(ChangeState.Applied) | Bit(ChangeState.Unchanged))) != 0)
             return CommitState.Applied;
         return states == 0 ? CommitState.NoChanges : CommitState.Superseded;
@@ -136,7 +140,7 @@ internal sealed class CommitSearch(AuditStore store, Viewer viewer)
             ref var change = ref _table.Changes[number];
             if (change.Commit < lowest || change.Commit > highest || change.First == 0 || !resources[change.Resource])
                 continue;
-            if (tallies.TryGetValue(change.Commit, out var tally))
+            if (!change.IsContinued && tallies.TryGetValue(change.Commit, out var tally))
                 tally.Add(_table, change);
         }
     }

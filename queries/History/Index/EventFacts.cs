@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Collections.Immutable;
+using System.Globalization;
 using System.Security.Cryptography;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
@@ -33,6 +34,13 @@ internal enum EventRole : byte
 
     /// <summary>Something changed on an external server that no resource declares. It belongs to no change.</summary>
     Undeclared,
+
+    /// <summary>Like <see cref="Blocked"/>, for a deletion delay.</summary>
+    Delayed,
+    DeletionCanceled,
+
+    /// <summary>Like <see cref="Unblocked"/>. The event is also the change of the commit that has kept the resource.</summary>
+    Restored,
 }
 
 /// <summary>The searchable fields of a commit. Immutable.</summary>
@@ -135,6 +143,11 @@ internal sealed record EventFacts(ulong Id, DateTimeOffset Time, string Type, Re
                 .Originating(change.Operation, change.Cause, change.Effects)
                 .Editing(change.Deltas),
             PlatformEvent.ChangeBlocked change => facts.Blocking(change),
+            PlatformEvent.ChangeUnblocked { RestoredBy: { } commit } => facts.CausedBy(commit) with
+            {
+                ChangeId = id.ToString("x16", CultureInfo.InvariantCulture),
+                Origin = new ChangeOrigin(ChangeOperation.Update, RiskClass.Safe, "commit"),
+            },
             PlatformEvent.DriftDetected { IsUndeclared: true } => facts with { ChangeId = null },
             PlatformEvent.DriftDetected drift => facts with { Person = Join(drift.Managers) },
             PlatformEvent.ReconciliationSuspended suspension => facts with { Person = Join(suspension.Managers) },
@@ -156,7 +169,10 @@ internal sealed record EventFacts(ulong Id, DateTimeOffset Time, string Type, Re
             PlatformEvent.RevisionObserved => EventRole.Observed,
             PlatformEvent.RevisionRejected => EventRole.Rejected,
             PlatformEvent.ChangeRequested => EventRole.Requested,
+            PlatformEvent.ChangeBlocked { Reason.Code: var code } when DeletionDelays.IsCauseOf(code) =>
+                EventRole.Delayed,
             PlatformEvent.ChangeBlocked => EventRole.Blocked,
+            PlatformEvent.ChangeUnblocked { RestoredBy: not null } => EventRole.Restored,
             PlatformEvent.ChangeUnblocked => EventRole.Unblocked,
             PlatformEvent.ChangeStarted => EventRole.Started,
             PlatformEvent.ChangeProgressed => EventRole.Progressed,
@@ -168,6 +184,7 @@ internal sealed record EventFacts(ulong Id, DateTimeOffset Time, string Type, Re
             PlatformEvent.ChangeSuperseded => EventRole.Superseded,
             PlatformEvent.AdmissionReviewed { IsAllowed: true, Operation: "DELETE" } => EventRole.DeletionAllowed,
             PlatformEvent.DriftDetected { IsUndeclared: true } => EventRole.Undeclared,
+            _ when DelayedDeletionOperation.IsCanceledBy(data) => EventRole.DeletionCanceled,
             _ => EventRole.Other,
         };
 

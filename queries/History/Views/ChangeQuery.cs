@@ -47,6 +47,7 @@ public sealed class ChangeQuery(AuditIndex index)
         };
         return view with
         {
+            Change = index.WithLiveState(change),
             Timeline = QueryParameters.PageOf(list, (skip, take) => index.Events(viewer, events, skip, take)),
         };
     }

@@ -57,7 +57,7 @@ public sealed class OutageTests(ITestOutputHelper output)
 
         var report = OutageHistory.Run(outage);
 
-        Assert.Contains(report.Trace, line => line.Contains("must confirm this update", StringComparison.Ordinal));
+        Assert.Contains(report.Trace, line => line.Contains("must confirm this change", StringComparison.Ordinal));
         AssertRecovered(outage, report);
     }
 

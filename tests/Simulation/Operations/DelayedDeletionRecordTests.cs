@@ -1,5 +1,8 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.History;
+using GitOpsKafka.Tests.Simulation.Audit;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
@@ -23,10 +26,18 @@ public sealed class DelayedDeletionRecordTests
             var record = platform.Records[0];
             Assert.Equal((platform.Head, "orders.v1"), (record.Text("spec", "commit"), record.Text("spec", "target")));
             Assert.StartsWith("the topic will be deleted at 20", record.Text("status", "message"));
+            var (commit, change) = ReadConsole(platform);
+            Assert.Equal((CommitState.Delayed, ChangeState.Delayed), (commit.State, change.State));
+            Assert.StartsWith("the topic will be deleted at 20", change.Remark);
 
             await platform.ExpectAsync("Succeeded");
 
             Assert.False(HasTopic(platform));
+            (commit, change) = ReadConsole(platform);
+            Assert.Equal(
+                (CommitState.Applied, 1, ChangeState.Applied),
+                (commit.State, commit.Plan.Delete, change.State)
+            );
         });
 
     [Fact]
@@ -37,6 +48,9 @@ public sealed class DelayedDeletionRecordTests
 
             await platform.ExpectAsync("Withdrawn");
             Assert.True(HasTopic(platform));
+            var (commit, change) = ReadConsole(platform);
+            Assert.Equal(CommitState.Applied, commit.State);
+            Assert.EndsWith("restored the manifest, so the resource is not deleted", change.Remark);
         });
 
     [Theory]
@@ -60,6 +74,7 @@ public sealed class DelayedDeletionRecordTests
             await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
             Assert.True(HasTopic(platform));
             Assert.Contains("its deletion was canceled", LiveOf(platform).FindTrueCondition("Blocked")?.Message);
+            Assert.Equal(ChangeState.Canceled, ReadConsole(platform).Change.State);
             var reconcile = await platform.Platform.ReconcileAsync(CancellationToken.None);
             Assert.Equal(1, reconcile.Code);
             Assert.Contains("its deletion was canceled", reconcile.Output, StringComparison.Ordinal);
@@ -94,6 +109,17 @@ public sealed class DelayedDeletionRecordTests
 
     private static KubeObject LiveOf(RecordedPlatform platform) =>
         platform.Platform.Environment.Kubernetes.Store.Find(ResourceKinds.ObjectOf(Topic))!.Object;
+
+    /// <summary>Returns the newest commit and its newest change of the topic, as the console shows them.</summary>
+    private static (CommitItem Commit, ChangeItem Change) ReadConsole(RecordedPlatform platform)
+    {
+        using var index = WaitingChangeTests.IndexOf(platform.Platform);
+        var changes = new ChangeFilter { Commit = platform.Head, Resource = Topic };
+        return (
+            index.Commits(Viewer.Unrestricted, new CommitFilter { Sha = platform.Head }, 0, 1).Items[0],
+            index.Changes(Viewer.Unrestricted, changes, 0, 1).Items[0]
+        );
+    }
 
     private static bool HasTopic(RecordedPlatform platform) =>
         platform.Platform.Environment.Kafka.Cluster(OperatedCluster.Key).Topics.Find(Topic.Name) is not null;

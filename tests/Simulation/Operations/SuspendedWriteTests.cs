@@ -10,22 +10,42 @@ public sealed class SuspendedWriteTests
     private const string Storage = "storage: {reclaimPolicy: Delete, volumes: [{id: 0, size: 10Gi}]}";
     private const string LastPvc = "data-0-orders-brokers-3";
 
-    [Fact]
-    public void Suspension_keeps_the_PVC_of_a_drained_broker() =>
-        OperatedCluster.Run(SpecOf(brokers: 4), async cluster =>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Suspension_stops_a_scale_in(bool isSource) => OperatedCluster.Run(SpecOf(brokers: 4), async cluster =>
         {
             await cluster.PushAsync(SpecOf(brokers: 3));
             await cluster.WaitUntilAsync(() => cluster.Moves.Any());
 
-            await cluster.AnnotateAsync(MetadataKeys.Suspend, "true");
-            await cluster.WaitAsync(minutes: 10);
+            await cluster.SuspendAsync(isSource, isSuspended: true);
+            await cluster.WaitAsync(minutes: 20);
 
-            Assert.Empty(cluster.Kafka.TopicsOn(3));
+            Assert.NotNull(cluster.Pod("brokers-3"));
             Assert.NotNull(cluster.Find(ResourceType.PersistentVolumeClaims, LastPvc));
+            Assert.Contains("to be resumed", cluster.Live.FindTrueCondition("Reconciling")?.Message);
 
-            await cluster.AnnotateAsync(MetadataKeys.Suspend, "false");
+            await cluster.SuspendAsync(isSource, isSuspended: false);
             await cluster.WaitUntilAsync(() => cluster.Find(ResourceType.PersistentVolumeClaims, LastPvc) is null);
             await cluster.AssertConvergesAsync();
+        });
+
+    [Fact]
+    public void Suspension_keeps_the_PVC_of_a_removed_broker() =>
+        OperatedCluster.Run(SpecOf(brokers: 4), async cluster =>
+        {
+            await cluster.PushAsync(SpecOf(brokers: 3));
+            await cluster.WaitUntilAsync(() => cluster.Moves.Any());
+            while (cluster.Pod("brokers-3") is { IsTerminating: false })
+                await cluster.Platform.WaitAsync(TimeSpan.FromMilliseconds(50));
+
+            await cluster.SuspendAsync(isSource: false, isSuspended: true);
+            await cluster.WaitAsync(minutes: 5);
+
+            Assert.NotNull(cluster.Find(ResourceType.PersistentVolumeClaims, LastPvc));
+
+            await cluster.SuspendAsync(isSource: false, isSuspended: false);
+            await cluster.WaitUntilAsync(() => cluster.Find(ResourceType.PersistentVolumeClaims, LastPvc) is null);
         });
 
     [Fact]

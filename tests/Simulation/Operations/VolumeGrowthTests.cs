@@ -1,7 +1,6 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
@@ -58,7 +57,7 @@ public sealed class VolumeGrowthTests
         OperatedCluster.Run(Spec("{maxSize: 30Gi}"), async cluster =>
         {
             var (nodes, crashed) = (cluster.Platform.Environment.Nodes, cluster.Pod("brokers-1")!);
-            await cluster.AnnotateAsync(RollingRestartHold.Annotation, crashed.Key.Name);
+            await cluster.AnnotateAsync(MetadataKeys.Hold, crashed.Key.Name);
             nodes.StartOnly(pod => pod.Uid != crashed.Uid, "volume data-0 is full\n");
             nodes.Restart(crashed.Key);
 

@@ -54,6 +54,14 @@ public sealed class SecurityChangeTests
             await WaitForEndAsync(platform, monitor);
 
             Assert.Equal(restarts, monitor.Starts - before);
+            Assert.Equal(
+                Enumerable.Range(1, restarts).Select(done => (done, restarts)),
+                platform
+                    .Events.OfType<PlatformEvent.ChangeProgressed>()
+                    .Where(step => step.RestartedPod is not null)
+                    .Select(step => (step.Done, step.Total))
+                    .Distinct()
+            );
             Assert.Equal(expected, monitor.Files);
             Assert.Equal(["checkout"], monitor.UsersWithAcls);
             Assert.Equal(["finalization Succeeded", "security-change Succeeded"], await ListRecordsAsync(platform));

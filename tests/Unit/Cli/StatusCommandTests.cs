@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -102,10 +103,14 @@ public sealed class StatusCommandTests : IDisposable
     [Fact]
     public async Task Remedy_for_a_paused_change_is_not_to_wait()
     {
-        var ready = Condition("Ready", "Unknown", "Progressing", "restart main-brokers-1");
-        var cluster = Resource("KafkaCluster/streaming/paused", ready);
+        var reconciling = Condition("Reconciling", "True", "Progressing", "the change is paused");
+        var ready = Condition("Ready", "Unknown", "Progressing", "the change is paused");
+        var cluster = Resource("KafkaCluster/streaming/paused", reconciling, ready);
         var json = cluster.ToNode();
-        json["metadata"]!["annotations"]![MetadataKeys.Paused] = "true";
+        json["status"]!["conditions"]![0]!["details"] = new JsonObject
+        {
+            ["remedy"] = ClusterGateFacts.PausedRestarts.Message,
+        };
         _cli.Kubernetes.Add(KubeObject.Of(cluster.Key.Type, json));
 
         var result = await _cli.RunAsync("status", "kafkacluster", "paused");

@@ -27,9 +27,6 @@ public sealed class ReferencePagesTests
     public void Rules_page_is_current() => AssertCurrent("reference/rules.md", RulesPage.Generate());
 
     [Fact]
-    public void Waits_page_is_current() => AssertCurrent("reference/waits.md", WaitsPage.Generate());
-
-    [Fact]
     public void Events_page_is_current() => AssertCurrent("reference/events.md", EventsPage.Generate());
 
     [Fact]

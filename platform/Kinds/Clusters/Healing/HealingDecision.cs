@@ -39,7 +39,7 @@ public sealed class HealingDecision(
     /// <summary>Returns what the automatic replacement of a node must wait for, or null.</summary>
     public string? FindReplacementObstacle(NodeFailure failure) =>
         NodeFailure.FindCommonOutage(failures)
-        ?? FindDenial(EffectClass.SelfHealing, failure)
+        ?? FindDenial(GateFacts.None.WithHolds(live), failure)
         ?? failure.Doubt
         ?? NodeShutdown.Replacing(failure.Node, live, observed).FindObstacle(failure.Node.Name, health)
         ?? FindOtherRecovery();
@@ -49,7 +49,7 @@ public sealed class HealingDecision(
     /// it does not wait for the other nodes, which the same outage may have stopped.
     /// </summary>
     public string? FindRemountObstacle(NodeFailure failure) =>
-        FindDenial(EffectClass.RepairRestart, failure)
+        FindDenial(GateFacts.None.WithRestartPauses(live), failure)
         ?? (failure.Node.IsUp ? FindReplacementObstacle(failure) : failure.Doubt);
 
     private Advice Remount(NodeFailure failure) =>
@@ -81,7 +81,7 @@ public sealed class HealingDecision(
         {
             Delay = Advice.DescribeDelay(failure.DownFor, Policy.DrainAfter),
             Obstacle = NodeFailure.FindCommonOutage(failures)
-                ?? FindDenial(EffectClass.SelfHealing, failure)
+                ?? FindDenial(GateFacts.None.WithHolds(live), failure)
                 ?? FindDrainObstacle(failure.Node, request),
         };
     }
@@ -131,8 +131,8 @@ public sealed class HealingDecision(
             );
     }
 
-    private string? FindDenial(EffectClass effect, NodeFailure failure) =>
-        EffectGate.Decide(effect, GateFacts.None.WithAnnotations(live), failure.Node.Name)?.WaitingFor;
+    private static string? FindDenial(GateFacts facts, NodeFailure failure) =>
+        EffectGate.Decide(EffectClass.Reversible, facts, failure.Node.Name)?.WaitingFor;
 
     /// <summary>One node is repaired at a time, and a repair lasts until the node has its replicas again.</summary>
     private string? FindOtherRecovery()

@@ -1,5 +1,4 @@
 using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -27,7 +26,7 @@ internal static class CanaryTargets
             IsScaling =
                 live.Annotation(MetadataKeys.Scaling) is not null || nodes.Roles[^1].Existing > cluster.BrokerCount(),
             IsRebalancing = RebalancePlanning.RequestOf(live) is not null,
-            IsSuspended = EffectGate.Decide(EffectClass.CanaryUpdate, Suspension.FactsOf(live)) is not null,
+            IsSuspended = Suspension.IsAnnotated(live),
         };
     }
 }

@@ -31,6 +31,9 @@ public abstract record RollingRestartAction
         /// <summary>Whether the user requested the wait. Such a wait has no progress deadline.</summary>
         public bool IsIntentional { get; init; }
 
+        /// <summary>The cause of an intentional wait and its way out; null for other waits.</summary>
+        public string? Remedy { get; init; }
+
         /// <summary>Returns a wait that reports how many replicas are not in sync, if there are any.</summary>
         public static Wait WithReplicaProgress(string reason, ImmutableArray<PartitionHealth> partitions)
         {

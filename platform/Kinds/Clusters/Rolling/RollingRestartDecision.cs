@@ -19,9 +19,9 @@ public static class RollingRestartDecision
     public static RollingRestartAction Next(RollingRestartState state)
     {
         var outdated = state.Outdated;
-        if (!outdated.IsEmpty && EffectGate.Decide(EffectClass.DownRestart, state.Facts) is { } forAll)
+        if (!outdated.IsEmpty && EffectGate.Decide(EffectClass.Reversible, state.Facts) is { } forAll)
             return IntentionalWait(forAll, outdated);
-        Denial? DenialOf(ClusterNode node) => EffectGate.Decide(EffectClass.DownRestart, state.Facts, node.Pod.Name);
+        Denial? DenialOf(ClusterNode node) => EffectGate.Decide(EffectClass.Reversible, state.Facts, node.Pod.Name);
         ImmutableArray<ClusterNode> held = [.. outdated.Where(node => DenialOf(node) is not null)];
         outdated = outdated.RemoveRange(held);
         // If other nodes are still starting, wait for them first, because that wait has a deadline.
@@ -37,7 +37,7 @@ public static class RollingRestartDecision
             return NextWithoutLostMachines(state) ?? new RollingRestartAction.Wait(unready);
         if (outdated.IsEmpty)
             return new RollingRestartAction.Done();
-        if (EffectGate.Decide(EffectClass.Restart, state.Facts) is { } forRunning)
+        if (EffectGate.Decide(EffectClass.Disruptive, state.Facts) is { } forRunning)
             return IntentionalWait(forRunning, outdated);
         // A ZooKeeper server is ready only while it is part of a quorum, so no query is needed.
         if (outdated[0] is { IsBroker: false, IsVoter: false } server)
@@ -115,6 +115,7 @@ public static class RollingRestartDecision
         new($"{denial.WaitingFor}: {string.Join(", ", nodes.Select(node => node.Pod.Name))} must restart")
         {
             IsIntentional = true,
+            Remedy = denial.Message,
         };
 
     /// <summary>

@@ -62,7 +62,7 @@ public sealed record RollingRestartState(ImmutableArray<string> Order, Immutable
         {
             // The rules reject an invalid value. If one gets past them, the smallest batch is safe.
             Batch = BatchSize.TryParse(cluster.Spec.Rolling.MaxUnavailable) ?? BatchSize.One,
-            Facts = GateFacts.None.WithAnnotations(live).WithWindows(cluster, now),
+            Facts = GateFacts.None.WithRestartPauses(live).WithWindows(cluster, now),
             Shutdown = NodeShutdown.Of(live, observed),
             Missing =
             [

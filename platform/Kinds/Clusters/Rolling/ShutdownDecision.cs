@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Gating;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 
 /// <summary>
-/// Decides whether given pods may be deleted now. The operation determines what a user can delay. The safety checks
+/// Decides whether given pods may be deleted now. The class determines what a user can delay. The safety checks
 /// follow from the state of the nodes, so an operation cannot omit one. Pure.
 /// </summary>
 public static class ShutdownDecision
@@ -16,9 +16,6 @@ public static class ShutdownDecision
         var allowed = new RollingRestartAction.Restart(pods);
         if (EffectGate.Decide(effect, state.Facts, names) is { } denial)
             return new RollingRestartAction.Wait(denial.WaitingFor);
-        // Without a controller, Kafka can report nothing, and these brokers prevent the election of one.
-        if (effect == EffectClass.ForcedRollback)
-            return allowed;
         if (pods.All(pod => IsStopped(pod) && !state.Shutdown.LosesVolumes(pod.Name)))
             return allowed;
 

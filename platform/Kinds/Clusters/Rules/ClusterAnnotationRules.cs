@@ -3,7 +3,6 @@ using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -27,9 +26,9 @@ internal static class ClusterAnnotationRules
         string Hint
     )[] RequestAnnotations =
     [
-        (RollingRestartPause.Annotation, (value, _) => value is "true" or "false", "must be \"true\" or \"false\""),
+        (MetadataKeys.Paused, (value, _) => value is "true" or "false", "must be \"true\" or \"false\""),
         (
-            RollingRestartHold.Annotation,
+            MetadataKeys.Hold,
             (value, cluster) =>
                 value
                     .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)

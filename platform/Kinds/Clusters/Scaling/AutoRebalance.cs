@@ -94,9 +94,9 @@ public static class AutoRebalance
             return "the cluster to be ready, with all replicas in sync";
         if (now - lastRequest < DurationText.Parse(interval))
             return $"{interval} to pass since the last rebalance";
-        var isBurning = cluster.Objectives() is { Pause: not null } && live.IsCondition(SlaCheck.Type, "False");
-        var facts = new GateFacts { BudgetWait = isBurning ? "the error budget to recover" : null };
-        return EffectGate.Decide(EffectClass.AutomaticRebalance, facts.WithWindows(cluster, now))?.WaitingFor;
+        if (cluster.Objectives() is { Pause: not null } && live.IsCondition(SlaCheck.Type, "False"))
+            return "the error budget to recover";
+        return EffectGate.Decide(EffectClass.Disruptive, GateFacts.None.WithWindows(cluster, now))?.WaitingFor;
     }
 
     /// <summary>A rebalance tolerates only half of the threshold, so that its result does not cause the next one.</summary>

@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Support.Workers;
@@ -89,7 +89,7 @@ internal sealed class RollingRestartFixture
         await _platform.WaitAsync(60);
     }
 
-    public Task PauseAsync(string value) => AnnotateAsync(RollingRestartPause.Annotation, value);
+    public Task PauseAsync(string value) => AnnotateAsync(MetadataKeys.Paused, value);
 
     /// <summary>Annotates the KafkaCluster as <c>kubectl annotate</c> does.</summary>
     public Task AnnotateAsync(string annotation, string value) =>

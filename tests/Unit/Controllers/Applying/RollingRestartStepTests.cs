@@ -4,7 +4,6 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -170,7 +169,7 @@ public sealed class RollingRestartStepTests
         {
             await _fixture.ApplyAsync(RollingRestartFixture.Cluster("good"));
             var before = await _fixture.GetPodUidsAsync();
-            await _fixture.AnnotateAsync(RollingRestartHold.Annotation, "orders-brokers-1");
+            await _fixture.AnnotateAsync(MetadataKeys.Hold, "orders-brokers-1");
 
             var change = _fixture.ApplyAsync(RollingRestartFixture.Cluster("better"));
             await _fixture.Platform.WaitAsync(300);
@@ -183,7 +182,7 @@ public sealed class RollingRestartStepTests
                 )
             );
 
-            await _fixture.AnnotateAsync(RollingRestartHold.Annotation, "");
+            await _fixture.AnnotateAsync(MetadataKeys.Hold, "");
             Assert.IsType<Outcome.Applied>(await change);
             Assert.Empty((await _fixture.GetPodUidsAsync()).Intersect(before));
         });

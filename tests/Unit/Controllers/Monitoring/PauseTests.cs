@@ -1,6 +1,5 @@
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
 using static GitOpsKafka.Tests.Unit.Controllers.Monitoring.MonitoredCluster;
@@ -267,7 +266,7 @@ public sealed class PauseTests
             var change = cluster.Worker.ApplyAsync(Spec("2Gi"));
             await FailAfterFirstRestartAsync(cluster);
 
-            await cluster.AnnotateAsync(RollingRestartPause.Annotation, "true");
+            await cluster.AnnotateAsync(MetadataKeys.Paused, "true");
             await cluster.Platform.WaitAsync(12);
 
             Assert.Equal([Restart(0), Pause, Resume], cluster.Steps);

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -59,7 +58,7 @@ public sealed class QuorumMembershipStepTests
     public void Voters_are_added_while_the_rolling_restart_is_paused() =>
         Run(async platform =>
         {
-            await AnnotateAsync(platform, Cluster(3).Manifest.Key, RollingRestartPause.Annotation, "true");
+            await AnnotateAsync(platform, Cluster(3).Manifest.Key, MetadataKeys.Paused, "true");
             await AnnotateAsync(
                 platform,
                 new ObjectKey(ResourceType.Pods, "streaming", "orders-controllers-0"),
@@ -72,7 +71,7 @@ public sealed class QuorumMembershipStepTests
 
             Assert.False(change.IsCompleted);
             Assert.Equal([1000, 1001, 1002, 1003, 1004], await GetVoterIdsAsync(platform));
-            await AnnotateAsync(platform, Cluster(3).Manifest.Key, RollingRestartPause.Annotation, "over");
+            await AnnotateAsync(platform, Cluster(3).Manifest.Key, MetadataKeys.Paused, "over");
             Assert.IsType<Outcome.Applied>(await change);
         });
 

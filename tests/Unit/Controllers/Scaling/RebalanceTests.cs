@@ -3,7 +3,6 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -57,7 +56,7 @@ public sealed class RebalanceTests
         {
             var kafka = new WriteLoadKafka(platform.Kafka, platform.Clock);
             kafka.StartWriting(0, 4);
-            await AnnotateAsync(platform, Cluster.Manifest.Key, RollingRestartPause.Annotation, "true");
+            await AnnotateAsync(platform, Cluster.Manifest.Key, MetadataKeys.Paused, "true");
             await AnnotateAsync(
                 platform,
                 new ObjectKey(ResourceType.Pods, "streaming", "orders-brokers-0"),
@@ -77,7 +76,7 @@ public sealed class RebalanceTests
             Assert.False(change.IsCompleted);
             Assert.Null(await GetRebalanceRequestAsync(platform));
             Assert.Equal(2, (await GetLeadersAsync(platform, 1, 5)).Count);
-            await AnnotateAsync(platform, Cluster.Manifest.Key, RollingRestartPause.Annotation, "over");
+            await AnnotateAsync(platform, Cluster.Manifest.Key, MetadataKeys.Paused, "over");
             Assert.IsType<Outcome.Applied>(await change);
         });
 
@@ -163,7 +162,7 @@ public sealed class RebalanceTests
     public void Replicas_move_while_the_rolling_restart_is_paused() =>
         Run(async platform =>
         {
-            await AnnotateAsync(platform, Cluster.Manifest.Key, RollingRestartPause.Annotation, "true");
+            await AnnotateAsync(platform, Cluster.Manifest.Key, MetadataKeys.Paused, "true");
             await AnnotateAsync(
                 platform,
                 new ObjectKey(ResourceType.Pods, "streaming", "orders-brokers-0"),
@@ -178,7 +177,7 @@ public sealed class RebalanceTests
             Assert.False(change.IsCompleted);
             Assert.Null(await GetRebalanceRequestAsync(platform));
             Assert.DoesNotContain(await GetReplicaBrokersAsync(platform), broker => broker == 3);
-            await AnnotateAsync(platform, Cluster.Manifest.Key, RollingRestartPause.Annotation, "over");
+            await AnnotateAsync(platform, Cluster.Manifest.Key, MetadataKeys.Paused, "over");
             Assert.IsType<Outcome.Applied>(await change);
         });
 

@@ -3,7 +3,6 @@ using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
@@ -56,7 +55,7 @@ public sealed class ScalingTests
         _cluster.Run(3, async () =>
         {
             var cluster = ResourceKinds.ObjectOf(World.OrdersCluster);
-            await AnnotateAsync(cluster, RollingRestartPause.Annotation, "true");
+            await AnnotateAsync(cluster, MetadataKeys.Paused, "true");
             await AnnotateAsync(
                 new ObjectKey(ResourceType.Pods, "streaming", "orders-brokers-0"),
                 NodeAnnotations.RestartReason,
@@ -70,7 +69,7 @@ public sealed class ScalingTests
             Assert.Contains((await _cluster.Platform.Orders.DescribePlacementAsync(default)).Partitions, partition =>
                 partition.Replicas.Contains(3)
             );
-            await AnnotateAsync(cluster, RollingRestartPause.Annotation, "over");
+            await AnnotateAsync(cluster, MetadataKeys.Paused, "over");
             Assert.IsType<Outcome.Applied>(await change);
             await _cluster.AssertSettledAsync(4);
         });

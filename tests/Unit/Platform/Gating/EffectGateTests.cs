@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Gating;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -11,34 +12,34 @@ public sealed class EffectGateTests
 {
     private const string Pod = "orders-brokers-0";
 
-    [Fact]
-    public void Each_blocker_stops_only_the_classes_that_name_it()
+    [Theory]
+    [InlineData(EffectClass.Reversible, Blocker.NewerChange, Blocker.Pause)]
+    [InlineData(EffectClass.Disruptive, Blocker.NewerChange, Blocker.Pause, Blocker.ClientProtection)]
+    [InlineData(EffectClass.Irreversible, Blocker.NewerChange, Blocker.Unconfirmed, Blocker.Pause)]
+    public void Class_waits_only_for_its_blockers(EffectClass effect, params Blocker[] expected)
     {
-        var key = ResourceKey.Of("GitSource", "gitopskafka", "platform");
-        var facts = new GateFacts
-        {
-            IsCanceled = true,
-            Staleness = "the request is old",
-            SuspendedResource = key,
-            SuspendedSource = key,
-            IsReconcilerPaused = true,
-            IsSuperseded = true,
-            UnreadSource = key,
-            Doubt = "Git may have changed",
-            Restore = new Hold(key, "a restore is running"),
-            MissingApproval = "approve the operation",
-            IsPaused = true,
-            HeldPods = [Pod],
-            BudgetWait = "the error budget to recover",
-            IsOutsideWindow = true,
-        };
+        GateFacts[] cases =
+        [
+            GateFacts.None,
+            new() { IsSuperseded = true },
+            new() { Doubt = "Git may have changed" },
+            new() { Pauses = [ClusterGateFacts.PausedRestarts] },
+            new() { ClientProtection = ClusterGateFacts.ClosedWindow },
+        ];
 
-        foreach (var blocker in Enum.GetValues<Blocker>())
-        {
-            var effect = new EffectClass("Run a toy operation", blocker);
-            Assert.Equal(blocker, EffectGate.Decide(effect, facts, Pod)?.Blocker ?? Blocker.None);
-            Assert.Null(EffectGate.Decide(effect, GateFacts.None, Pod));
-        }
+        var denials = cases.Select(facts => EffectGate.Decide(effect, facts)).OfType<Denial>();
+
+        Assert.Equal(expected, denials.Select(denial => denial.Blocker));
+    }
+
+    [Fact]
+    public void Hold_covers_only_its_pod()
+    {
+        var facts = GateFacts.None.With(ClusterGateFacts.HoldOf(Pod));
+
+        Assert.NotNull(EffectGate.Decide(EffectClass.Reversible, facts, "orders-brokers-1", Pod));
+        Assert.Null(EffectGate.Decide(EffectClass.Reversible, facts, "orders-brokers-1"));
+        Assert.Null(EffectGate.Decide(EffectClass.Reversible, facts));
     }
 
     [Theory]
@@ -66,7 +67,7 @@ public sealed class EffectGateTests
         );
         var observed = UncachedObserver.ToObservedState([repository, source], [repository.Key.Type, source.Key.Type]);
 
-        var denial = EffectGate.Decide(EffectClass.AutomaticAction, Suspension.FactsOf(cluster, observed));
+        var denial = Suspension.Find(cluster, observed);
 
         Assert.Equal(suspended, denial?.Message.Split("run: gitopskafka resume ")[1]);
     }

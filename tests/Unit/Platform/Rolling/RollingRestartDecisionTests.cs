@@ -119,7 +119,7 @@ public sealed class RollingRestartDecisionTests
                     .BrokersOnly.WithUpdatedPod("orders-brokers-2")
                     .WithFailedPod("orders-brokers-1") with
                 {
-                    Facts = new() { IsPaused = true },
+                    Facts = new() { Pauses = [ClusterGateFacts.PausedRestarts] },
                 }
             )
         );
@@ -134,7 +134,7 @@ public sealed class RollingRestartDecisionTests
                 RollingRestartSamples.BrokersOnly with
                 {
                     Order = [],
-                    Facts = new() { IsPaused = true },
+                    Facts = new() { Pauses = [ClusterGateFacts.PausedRestarts] },
                 }
             )
         );
@@ -143,7 +143,10 @@ public sealed class RollingRestartDecisionTests
     [Fact]
     public void Held_nodes_are_skipped_and_then_reported_when_no_others_are_left()
     {
-        var state = RollingRestartSamples.BrokersOnly with { Facts = new() { HeldPods = ["orders-brokers-0"] } };
+        var state = RollingRestartSamples.BrokersOnly with
+        {
+            Facts = new() { Pauses = [ClusterGateFacts.HoldOf("orders-brokers-0")] },
+        };
         Assert.Equal("orders-brokers-1", RollingRestartSamples.NextPod(state));
 
         var onlyHeldLeft = state.WithUpdatedPod("orders-brokers-1").WithUpdatedPod("orders-brokers-2");
@@ -168,7 +171,10 @@ public sealed class RollingRestartDecisionTests
     [Fact]
     public void Only_failed_nodes_restart_outside_the_restart_windows()
     {
-        var state = RollingRestartSamples.BrokersOnly with { Facts = new() { IsOutsideWindow = true } };
+        var state = RollingRestartSamples.BrokersOnly with
+        {
+            Facts = new() { ClientProtection = ClusterGateFacts.ClosedWindow },
+        };
         var wait = Assert.IsType<RollingRestartAction.Wait>(RollingRestartDecision.Next(state));
 
         Assert.Equal(

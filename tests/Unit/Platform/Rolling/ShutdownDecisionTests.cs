@@ -8,16 +8,17 @@ public sealed class ShutdownDecisionTests
     private const string First = "orders-brokers-0";
     private const string Second = "orders-brokers-1";
 
-    private static readonly EffectClass Toy = new("Restart a node for a toy operation", Blocker.None);
     private static readonly RollingRestartState Healthy = RollingRestartSamples.BrokersOnly;
 
     [Fact]
-    public void Operation_without_blockers_still_gets_the_safety_checks()
+    public void Every_class_gets_the_safety_checks()
     {
-        Assert.IsType<RollingRestartAction.Restart>(Decide(Toy, Healthy, First));
-        Assert.IsType<RollingRestartAction.QueryHealth>(Decide(Toy, Healthy with { Health = null }, First));
-        Assert.IsType<RollingRestartAction.Wait>(Decide(Toy, Healthy.WithUnreadyPod(Second), First));
-        Assert.IsType<RollingRestartAction.Wait>(Decide(Toy, Healthy, First, Second));
+        Assert.IsType<RollingRestartAction.Restart>(Decide(EffectClass.Reversible, Healthy, First));
+        Assert.IsType<RollingRestartAction.QueryHealth>(
+            Decide(EffectClass.Reversible, Healthy with { Health = null }, First)
+        );
+        Assert.IsType<RollingRestartAction.Wait>(Decide(EffectClass.Reversible, Healthy.WithUnreadyPod(Second), First));
+        Assert.IsType<RollingRestartAction.Wait>(Decide(EffectClass.Reversible, Healthy, First, Second));
     }
 
     [Fact]
@@ -26,12 +27,12 @@ public sealed class ShutdownDecisionTests
         var failed = Healthy.WithFailedPod(First) with
         {
             Health = null,
-            Facts = new() { IsOutsideWindow = true },
+            Facts = new() { ClientProtection = ClusterGateFacts.ClosedWindow },
         };
-        var paused = failed with { Facts = new() { IsPaused = true } };
+        var paused = failed with { Facts = new() { Pauses = [ClusterGateFacts.PausedRestarts] } };
 
-        Assert.IsType<RollingRestartAction.Restart>(Decide(EffectClass.RepairRestart, failed, First));
-        Assert.IsType<RollingRestartAction.Wait>(Decide(EffectClass.RepairRestart, paused, First));
+        Assert.IsType<RollingRestartAction.Restart>(Decide(EffectClass.Reversible, failed, First));
+        Assert.IsType<RollingRestartAction.Wait>(Decide(EffectClass.Reversible, paused, First));
     }
 
     private static RollingRestartAction Decide(EffectClass effect, RollingRestartState state, params string[] names) =>

@@ -1,0 +1,11 @@
+namespace GitOpsKafka.Controllers.Clusters.Nodes;
+
+/// <summary>The deletions of pods that no user can delay.</summary>
+internal enum ShutdownExemption
+{
+    /// <summary>The PVCs of the node may already be deleted. The safety checks still apply.</summary>
+    BegunReplacement,
+
+    /// <summary>Without a controller, Kafka can report nothing, and these brokers prevent the election of one.</summary>
+    ForcedRollback,
+}
