@@ -130,6 +130,8 @@ internal sealed class FindingClassifier(Func<ResourceKey, KubeObject?> find, Dat
             return finding.Level == StatusLevel.Error ? AttentionType.Blocked : AttentionType.Suspended;
         if (finding.Reason == ResourceFindings.NotInGit)
             return AttentionType.Drifted;
+        if (DeletionDelays.IsCauseOf(finding.Reason) && !live.IsTerminating && !DeletionDelays.HasNoEnd(live))
+            return AttentionType.Waiting;
         if (finding.Condition == ReportedBlock.ConditionType)
             return finding.Reason == "DriftReportOnly" ? AttentionType.Drifted : AttentionType.Blocked;
         if (IsHealthCheck(finding))

@@ -1,5 +1,4 @@
 using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
@@ -98,8 +97,8 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             || await AdviseAsync(item, cancellationToken) is not { } advice
         )
             return null;
-        if (EffectGate.Decide(EffectClass.AutomaticAction, Suspension.FactsOf(live, cached)) is { } denial)
-            return advice with { Obstacle = denial.WaitingFor };
+        if (Suspension.Find(live, cached) is { } pause)
+            return advice with { Obstacle = pause.WaitingFor };
         if (!context.Operations.CanBeRecorded)
             return advice with { Obstacle = "the CRD and the roles for KafkaOperation" };
         var pending = advice.Request.PendingIn(live, item.Observed);
