@@ -14,12 +14,18 @@ namespace GitOpsKafka.Cli.Clusters;
 /// <summary>Sets the annotation of a <see cref="ClusterRequest"/>, and never overwrites another request.</summary>
 internal sealed class ClusterRequester(IKubernetesApi api, ClusterRequest request)
 {
+    /// <summary>The result of the last <see cref="FindPendingAsync"/>.</summary>
+    private PendingRequest? _pending;
+
+    /// <summary>An automatic request has no annotation.</summary>
     public string CancelCommand(KubeObject live) =>
-        $"kubectl annotate kafkacluster {live.Key.Name} -n {live.Key.Namespace} {request.Annotation}-";
+        _pending is { Action: not null, Record.Key: var key }
+            ? $"gitopskafka operations cancel {key.Name} -n {key.Namespace}"
+            : $"kubectl annotate kafkacluster {live.Key.Name} -n {live.Key.Namespace} {request.Annotation}-";
 
     /// <summary>Returns the request that a change must still perform, or null.</summary>
     public async Task<PendingRequest?> FindPendingAsync(KubeObject live, CancellationToken cancellationToken) =>
-        request.PendingIn(live, await ObserveAsync(api, live, cancellationToken)).FirstOrDefault();
+        _pending = request.PendingIn(live, await ObserveAsync(api, live, cancellationToken)).FirstOrDefault();
 
     /// <summary>Returns whether the cluster already has this request.</summary>
     /// <exception cref="CommandException">A different request is pending.</exception>
@@ -29,11 +35,8 @@ internal sealed class ClusterRequester(IKubernetesApi api, ClusterRequest reques
         if (pending is null || pending.Value == value)
             return pending is not null;
 
-        var cancel = pending.Record is { Key: var key }
-            ? $"gitopskafka operations cancel {key.Name} -n {key.Namespace}"
-            : CancelCommand(live);
         throw new CommandException(
-            $"another {request.Name} ({pending.Value}) is already requested; wait for it to finish, or cancel it with: {cancel}"
+            $"another {request.Name} ({pending.Value}) is already requested; wait for it to finish, or cancel it with: {CancelCommand(live)}"
         );
     }
 

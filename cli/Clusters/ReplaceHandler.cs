@@ -73,6 +73,9 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
         var key = ResourceKinds.ResourceOf(live.Key);
         if (live.IsTerminating)
             throw new CommandException($"{key} is being deleted, so its nodes cannot be replaced");
+        // Only its record names the node, and the user may not be allowed to list records.
+        if (live.Annotation(ClusterRequest.Replace.Annotation) == ClusterRequest.Handled)
+            throw new CommandException("a node is being replaced; wait for that replacement to finish");
         if (Suspension.IsActive(live))
             throw new CommandException($"{key} is suspended; resume it first with: {Suspension.ResumeCommand(key)}");
     }
@@ -127,7 +130,10 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
         }
 
         if (live.Annotation(ClusterRequest.Replace.Annotation) == ClusterRequest.Handled)
+        {
+            _record ??= NodeReplacement.Of(old);
             return false;
+        }
 
         var node = (await ObserveNodesAsync(live, cancellationToken)).FirstOrDefault(node => node.Id == old.Id)
             ?? throw new CommandException($"{old.Name} was removed from the cluster");

@@ -349,7 +349,7 @@ internal static class RuleCatalog
     private static RuleInfo ManualAdditions() =>
         Error(
             "GEN-191",
-            "kubectl adds no field to a resource from Git",
+            "kubectl sets no field that the manifest in Git omits",
             "Changes are planned from the manifest, so the resource would show a setting that no server has."
         );
 

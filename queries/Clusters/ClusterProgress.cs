@@ -48,7 +48,7 @@ public enum PauseCause
     /// <summary>The cluster has the annotation that pauses restarts.</summary>
     Annotation,
 
-    /// <summary>A suspension, a hold, a window or a soak time, which <see cref="ClusterProgress.Remedy"/> names.</summary>
+    /// <summary>A suspension, a hold, a window or a soak time. See <see cref="ClusterProgress.Remedy"/>.</summary>
     Other,
 }
 

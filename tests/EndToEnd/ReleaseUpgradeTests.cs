@@ -233,10 +233,8 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
         // The previous release rejects the lines that these findings ask for.
         var findings = await cluster.RunCliAsync("validate", cluster.WorkingCopy.Folder);
         Assert.Contains("KC-191", findings.Output + findings.Error, StringComparison.Ordinal);
-        var plan = await cluster.RunCliAsync("plan", cluster.WorkingCopy.Folder);
-        Assert.Contains("KafkaCluster/streaming/orders", plan.Output, StringComparison.Ordinal);
-        Assert.DoesNotContain("KafkaUser/", plan.Output, StringComparison.Ordinal);
-        Assert.DoesNotContain("KafkaTopic/", plan.Output, StringComparison.Ordinal);
+        (await cluster.RunCliAsync("check-upgrade", "--all-namespaces")).EnsureSuccess();
+
         await InstallOverlay.ApplyAsync(cluster, Checkout.Root, ProductImage.Tag, events);
         cluster.LogStep("upgraded");
 

@@ -26,6 +26,8 @@ public abstract class DriftTests(LivePlatform platform, ITestOutputHelper output
             );
             await WaitForReadyAsync("KafkaCluster", "inventory");
             await WaitForReadyAsync("KafkaTopic", "inventory.v1");
+            await AssertDeniedAsync("kafkatopic/inventory.v1", """{"spec":{"config":{"retention.bytes":-1}}}""");
+            await AssertDeniedAsync("kafkacluster/inventory", """{"spec":{"rolling":{"deadlinePerNode":"9h"}}}""");
 
             await AssertRevertedAsync(
                 KeyOf("KafkaCluster", "inventory"),
@@ -428,6 +430,22 @@ public abstract class DriftTests(LivePlatform platform, ITestOutputHelper output
             "KafkaCluster",
             drift.Resource.Kind == KafkaTopic.KindName ? "inventory" : drift.Resource.Name
         );
+    }
+
+    /// <summary>No commit would revert a field that the manifest omits, whether or not it has a default.</summary>
+    private async Task AssertDeniedAsync(string resource, string patch)
+    {
+        var run = await Platform.Kubectl.RunAsync(
+            default,
+            "-n",
+            "streaming",
+            "patch",
+            resource,
+            "--type=merge",
+            "-p",
+            patch
+        );
+        Assert.Contains("GEN-191", run.Error, StringComparison.Ordinal);
     }
 
     private static int CountCaCertificates(KubeObject secret, string file) =>

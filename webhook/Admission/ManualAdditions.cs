@@ -11,7 +11,11 @@ internal static class ManualAdditions
 {
     public static Violation? Check(ReviewRequest request, ResourceKind kind)
     {
-        if (request.Operation != Operation.Update || !ManualFields.IsKubectl(request.FieldManager))
+        // A dry run can check a pull request, as kubectl diff does.
+        if (
+            request is not { Operation: Operation.Update, IsDryRun: false }
+            || !ManualFields.IsKubectl(request.FieldManager)
+        )
             return null;
 
         var (before, after) = (KubeObject.Of(kind.Type, request.OldObject), KubeObject.Of(kind.Type, request.Object));

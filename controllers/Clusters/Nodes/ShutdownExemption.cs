@@ -6,6 +6,6 @@ internal enum ShutdownExemption
     /// <summary>The PVCs of the node may already be deleted. The safety checks still apply.</summary>
     BegunReplacement,
 
-    /// <summary>Without a controller, Kafka can report nothing, and these brokers prevent the election of one.</summary>
+    /// <summary>Kafka reports nothing without a controller, and these brokers prevent its election.</summary>
     ForcedRollback,
 }

@@ -20,16 +20,15 @@ internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStor
 
     /// <summary>Returns whether <see cref="UpdateAsync"/> would write.</summary>
     public static bool NeedUpdate(KubeObject live, ObservedState observed) =>
-        FindOutdatedAnnotation(live, observed) is not null || ResourceOperations.PlanUpdates(live, observed).Count > 0;
+        FindLeftover(live, observed) is not null || ResourceOperations.PlanUpdates(live, observed).Count > 0;
 
     /// <param name="observed">Has the records from before the cluster was read, so that no ended request seems new.</param>
     /// <returns>Whether something was written, so that the cluster must be observed again.</returns>
     public async Task<bool> UpdateAsync(KubeObject live, ObservedState observed, CancellationToken cancellationToken)
     {
-        if (FindOutdatedAnnotation(live, observed) is { } request)
+        if (FindLeftover(live, observed) is { } request)
         {
-            var value = request.ValueIn(live) is null ? null : ClusterRequest.Handled;
-            await AnnotateAsync(live, request, value, cancellationToken);
+            await AnnotateAsync(live, request, value: null, cancellationToken);
             return true;
         }
 
@@ -82,11 +81,13 @@ internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStor
             ["resourceVersion"] = live.ResourceVersion,
             ["annotations"] = new JsonObject { [request.Annotation] = value },
         };
-        return kubernetes.ApplyAsync(live.ToApplyPatch("metadata", metadata), ApplyOptions.WorkerPatch, cancellationToken);
+        return kubernetes.ApplyAsync(
+            live.ToApplyPatch("metadata", metadata),
+            ApplyOptions.WorkerPatch,
+            cancellationToken
+        );
     }
 
-    private static ClusterRequest? FindOutdatedAnnotation(KubeObject live, ObservedState observed) =>
-        ClusterRequest.All.FirstOrDefault(request =>
-            request.HasLeftover(live, observed) || request.HasCanceledValue(live, observed)
-        );
+    private static ClusterRequest? FindLeftover(KubeObject live, ObservedState observed) =>
+        ClusterRequest.All.FirstOrDefault(request => request.HasLeftover(live, observed));
 }

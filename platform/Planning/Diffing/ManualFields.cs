@@ -21,16 +21,32 @@ public static class ManualFields
         "spec.suspend",
     ];
 
-    /// <summary>Returns the paths of the fields that an update with kubectl adds.</summary>
-    public static IEnumerable<string> AddedBetween(KubeObject before, KubeObject after) =>
-        !UnmanagedResources.IsUnmanaged(before) && !UnmanagedResources.IsUnmanaged(after)
-            ? FindAdditions(before, after).Select(delta => delta.Path)
-            : [];
+    /// <summary>Returns the paths of the fields that an update with kubectl adds, or sets in place of their default.</summary>
+    public static IEnumerable<string> AddedBetween(KubeObject before, KubeObject after)
+    {
+        // While drift is kept, an addition can restore a field of the manifest.
+        if (
+            UnmanagedResources.IsUnmanaged(before)
+            || UnmanagedResources.IsUnmanaged(after)
+            || ReportedBlock.Of(before)?.Reason.Code is PolicyGate.DriftReportOnly or Suspension.BlockCode
+        )
+            return [];
+
+        return from delta in FindChanges(before, after)
+            where delta.Before is null || IsDefault(delta)
+            select delta.Path;
+
+        // A default has no owner.
+        bool IsDefault(FieldDelta delta) =>
+            FieldOwners.IsAppliedByUs(before, "spec")
+            && !FieldOwners.IsAppliedByUs(before, delta.Path)
+            && FieldOwners.Of(before, [delta]).IsEmpty;
+    }
 
     /// <summary>Returns the paths of the fields that a resource has from an adoption, or from a time without a webhook.</summary>
     public static IEnumerable<string> In(KubeObject live) =>
         !UnmanagedResources.IsUnmanaged(live) && ForeignFields.ExistIn(live)
-            ? from delta in FindAdditions(ForeignFields.RemoveFrom(live), live)
+            ? from delta in FindChanges(ForeignFields.RemoveFrom(live), live)
             where FieldOwners.Of(live, [delta]).Any(owner => IsKubectl(owner.Manager))
             select delta.Path
             : [];
@@ -38,11 +54,11 @@ public static class ManualFields
     public static bool IsKubectl(string fieldManager) =>
         fieldManager.StartsWith(ManagerPrefix, StringComparison.Ordinal);
 
-    private static IEnumerable<FieldDelta> FindAdditions(KubeObject before, KubeObject after)
+    private static IEnumerable<FieldDelta> FindChanges(KubeObject before, KubeObject after)
     {
         var replicas = ResourceKinds.Get(after.Key.Type.Kind).Scale?.SpecReplicas.TrimStart('.');
         return from delta in ObjectDiff.Between(after, before, ManagerPrefix)
-            where delta is { Before: null, After: not null } && PathText.IsWithin(delta.Path, "spec")
+            where delta.After is not null && PathText.IsWithin(delta.Path, "spec")
             where delta.Path != replicas && !LivePaths.Contains(delta.Path)
             select delta;
     }

@@ -30,7 +30,7 @@ internal struct ChangeRow
     /// <summary>Whether the block has ended, or the commit requested the failed change again under a new id.</summary>
     public bool IsObsolete;
 
-    /// <summary>Whether a delayed deletion continues under another id, so that lists and counts omit this row.</summary>
+    /// <summary>Whether a delayed deletion continues under another id. Lists and counts omit this row.</summary>
     public bool IsContinued;
 
     /// <summary>The event that dates the change.</summary>

@@ -135,7 +135,7 @@ internal sealed class ChangeTracker(ChunkedList<EventRow> events, ChunkedList<Ch
             changes[number].State = StateOf(changes[number]);
     }
 
-    /// <summary>The request of a deletion gets another id than its delay had, although it is the same deletion.</summary>
+    /// <summary>The request of a deletion gets another id than its delay had, but both are one change.</summary>
     private void ContinueDelay(in EventRow next)
     {
         if (_blocked.TryGetValue(next.Resource, out var number) && number != next.Change)

@@ -39,7 +39,7 @@ internal enum EventRole : byte
     Delayed,
     DeletionCanceled,
 
-    /// <summary>Like <see cref="Unblocked"/>. The event is also the change of the commit that has kept the resource.</summary>
+    /// <summary>Like <see cref="Unblocked"/>. It also counts as a change of the restoring commit.</summary>
     Restored,
 }
 

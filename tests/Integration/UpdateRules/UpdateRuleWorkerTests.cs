@@ -1,6 +1,8 @@
 using System.Diagnostics;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
@@ -30,6 +32,7 @@ public sealed class UpdateRuleWorkerTests(ITestOutputHelper output) : IAsyncLife
         await Task.WhenAll(_platform.Reconciler.StopAsync(default), _platform.Worker.StopAsync(default));
         var scenario = new UpdateScenario(_platform.Kubectl, _platform.Api);
         await scenario.CreateLiveResourcesAsync();
+        await SettleClustersAsync();
         var reports = await scenario.EditWithKubectlAsync();
 
         await _platform.WorkingCopy.CommitAndPushAsync(UpdateScenario.Files, "Violate every update rule", default);
@@ -70,6 +73,20 @@ public sealed class UpdateRuleWorkerTests(ITestOutputHelper output) : IAsyncLife
                 yield return $"--Kafka:Bootstrap:KafkaCluster/{example.Namespace}/{cluster}={address}";
             yield return $"--Kafka:Bootstrap:KafkaConnect/{example.Namespace}/etl=http://{address}";
             yield return $"--Kafka:Registries:SchemaRegistry/{example.Namespace}/shop=http://{address}";
+        }
+    }
+
+    /// <summary>The reconciler withholds a denied change of a cluster whose previous change looks unfinished.</summary>
+    private async Task SettleClustersAsync()
+    {
+        foreach (
+            var live in (
+                await _platform.Api.ListAsync(ResourceKinds.Get("KafkaCluster").Type, null, null, default)
+            ).Items
+        )
+        {
+            var status = live.ToApplyPatch("status", new JsonObject { ["observedGeneration"] = live.Generation });
+            await _platform.Api.ApplyStatusAsync(status, new ApplyOptions("settled"), default);
         }
     }
 

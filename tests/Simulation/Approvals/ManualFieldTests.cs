@@ -29,6 +29,17 @@ public sealed class ManualFieldTests
         });
 
     [Fact]
+    public void Kubectl_cannot_replace_a_default_that_no_commit_would_restore() =>
+        Run(async platform =>
+        {
+            var denial = await Assert.ThrowsAsync<KubernetesApiException>(() =>
+                PatchAsync(platform, Cluster, """{"brokers": {"storage": {"reclaimPolicy": "Delete"}}}""")
+            );
+
+            Assert.Contains("spec.brokers.storage.reclaimPolicy would never", denial.Message, StringComparison.Ordinal);
+        });
+
+    [Fact]
     public void Setting_that_an_adoption_leaves_behind_is_reported_until_it_is_removed() =>
         Run(async platform =>
         {

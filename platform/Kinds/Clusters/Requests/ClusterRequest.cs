@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
@@ -41,7 +42,7 @@ public sealed class ClusterRequest : OperationType
             Annotation = MetadataKeys.Rebalance,
         };
 
-    /// <summary>The target is the ID of the node, and the state is a <see cref="Healing.NodeReplacement"/>.</summary>
+    /// <summary>The target is the ID of the node, and the state is a <see cref="NodeReplacement"/>.</summary>
     public static ClusterRequest Replace { get; } =
         new("replacement", value => NumberList.ParseOne(value) is { } id ? $"replace node {id}" : null)
         {
@@ -51,7 +52,7 @@ public sealed class ClusterRequest : OperationType
     /// <summary>The target is a <see cref="Growth.GrowthRequest"/>. Several of them can run at once.</summary>
     public static ClusterRequest Grow { get; } = new("volume-growth");
 
-    /// <summary>The target is a <see cref="Healing.RemountRequest"/>.</summary>
+    /// <summary>The target is a <see cref="RemountRequest"/>.</summary>
     public static ClusterRequest Remount { get; } = new("remount");
 
     public static ImmutableArray<ClusterRequest> All { get; } = [Rebalance, Replace, Grow, Remount];
@@ -133,14 +134,11 @@ public sealed class ClusterRequest : OperationType
         return this == Replace ? null : OperationResult.Succeeded;
     }
 
-    /// <summary>Returns whether the annotation requests an operation that a person has canceled.</summary>
-    public bool HasCanceledValue(KubeObject live, ObservedState observed) =>
-        UnfinishedIn(live, observed).Any(record => IsCanceled(record) && record.Spec.Target == ValueIn(live));
-
-    /// <summary>Returns whether no record needs the value <see cref="Handled"/> any longer.</summary>
+    /// <summary>Returns whether the annotation belongs to a canceled operation, or to one that has its result.</summary>
     public bool HasLeftover(KubeObject live, ObservedState observed) =>
         live.Annotation(Annotation) == Handled
-        && !UnfinishedIn(live, observed).Any();
+            ? !UnfinishedIn(live, observed).Any()
+            : UnfinishedIn(live, observed).Any(record => IsCanceled(record) && record.Spec.Target == ValueIn(live));
 
     /// <summary>Returns the result of an operation that a person has canceled, or whose annotation is gone.</summary>
     public OperationResult StopOf(KafkaOperation record)
@@ -152,7 +150,7 @@ public sealed class ClusterRequest : OperationType
     }
 
     /// <summary>Only its step ends a replacement that may have deleted something.</summary>
-    private bool HasBegun(KafkaOperation record) => this == Replace && record.Status.State is not null;
+    private bool HasBegun(KafkaOperation record) => this == Replace && NodeReplacement.RecordedIn(record) is not null;
 
     private bool IsCanceled(KafkaOperation record) => record.IsCancelRequested && !HasBegun(record);
 
