@@ -65,7 +65,7 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes, AcceptanceGuard? a
         try
         {
             await ReleaseSharedFieldsAsync(effect, cancellationToken);
-            var options = effect.Options with { Live = effect.Live };
+            var options = OptionsOf(effect);
             var response = await kubernetes.ApplyAsync(effect.Desired, options, cancellationToken);
             if (owner is not null)
                 acceptance?.Accept(owner, response);
@@ -84,7 +84,7 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes, AcceptanceGuard? a
         try
         {
             await ReleaseSharedFieldsAsync(effect, cancellationToken);
-            var options = effect.Options with { DryRun = true, Live = effect.Live };
+            var options = OptionsOf(effect) with { DryRun = true };
             await kubernetes.ApplyAsync(effect.Desired, options, cancellationToken);
             return true;
         }
@@ -121,6 +121,11 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes, AcceptanceGuard? a
         run.IsObjectDeleted = true;
     }
 
+    private static ApplyOptions OptionsOf(Effect.ApplyObject effect) =>
+        effect.FieldManager == MetadataKeys.WorkerManager
+            ? ApplyOptions.WorkerPatch
+            : new ApplyOptions(effect.FieldManager) { Live = effect.Live };
+
     private static bool IsDenial(KubernetesApiException rejection, Effect.ApplyObject effect) =>
         rejection.Status == HttpStatusCode.UnprocessableEntity && effect.Desired.Key.Type.Group == ResourceKinds.Group;
 
@@ -134,7 +139,8 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes, AcceptanceGuard? a
         CancellationToken cancellationToken
     )
     {
-        var isGenerated = effect.Options == Options && effect.Desired.Label(MetadataKeys.Cluster) is not null;
+        var isGenerated =
+            effect.FieldManager == MetadataKeys.FieldManager && effect.Desired.Label(MetadataKeys.Cluster) is not null;
         if (!isGenerated || AdmissionMutations.Record(effect.Desired, response) is not { } recorded)
             return response;
         return await kubernetes.ApplyAsync(recorded, Options, cancellationToken);

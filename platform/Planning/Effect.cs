@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -45,8 +44,8 @@ public abstract record Effect
     /// <param name="Deltas">The differing fields; empty if the object is created.</param>
     public sealed record ApplyObject(KubeObject Desired, bool Exists, ImmutableArray<FieldDelta> Deltas) : Effect
     {
-        /// <summary>The field manager, and whether the object is a merge patch.</summary>
-        public ApplyOptions Options { get; init; } = new(MetadataKeys.FieldManager);
+        /// <summary>The field manager. With <see cref="MetadataKeys.WorkerManager"/>, the object is a merge patch.</summary>
+        public string FieldManager { get; init; } = MetadataKeys.FieldManager;
 
         /// <summary>
         /// Whether the object has fields of other managers that must be removed, which an apply alone would not do.

@@ -135,7 +135,7 @@ public static class UnmanagedResources
         json.Remove("spec");
         return new Effect.ApplyObject(KubeObject.Of(live.Key.Type, json), Exists: true, deltas)
         {
-            Options = new(MetadataKeys.UnmanagedResourceManager),
+            FieldManager = MetadataKeys.UnmanagedResourceManager,
         };
     }
 

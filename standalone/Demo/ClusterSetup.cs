@@ -11,7 +11,7 @@ namespace GitOpsKafka.Standalone.Demo;
 /// </summary>
 internal sealed class ClusterSetup(IKubernetesApi api, string @namespace)
 {
-    private static readonly ApplyOptions Apply = new("gitopskafka-demo");
+    private static readonly ApplyOptions Apply = new(MetadataKeys.InstallManager);
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(5);
 
     private readonly Stack<KubeObject> _created = [];

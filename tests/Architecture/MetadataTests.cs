@@ -75,7 +75,8 @@ public sealed partial class MetadataTests
                 )
         );
 
-        Assert.Equal(FieldManagers, found);
+        // The demo plays users with these names.
+        Assert.Equal(FieldManagers, found.Except(["demo", "kubectl", "kubectl-edit"]));
     }
 
     [Fact]

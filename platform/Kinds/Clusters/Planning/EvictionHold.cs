@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
@@ -89,6 +88,6 @@ public static class EvictionHold
     private static Effect.ApplyObject SetLimit(KubeObject live, KubeObject rendered) =>
         new(live.ToApplyPatch("spec", new JsonObject { [LimitField(rendered)] = LimitOf(rendered) }), Exists: true, [])
         {
-            Options = ApplyOptions.WorkerPatch,
+            FieldManager = MetadataKeys.WorkerManager,
         };
 }

@@ -21,7 +21,7 @@ public sealed class UnmanagedResourcesTests
             Assert.IsType<Cause.FromKubectl>(change.Cause).Managers.AsEnumerable()
         );
         var adoption = Assert.IsType<Effect.ApplyObject>(change.Effects[0]);
-        Assert.Equal(MetadataKeys.UnmanagedResourceManager, adoption.Options.FieldManager);
+        Assert.Equal(MetadataKeys.UnmanagedResourceManager, adoption.FieldManager);
         Assert.Null(adoption.Desired.At("spec"));
         Assert.Equal(
             ("uid-of-KafkaCluster/streaming/orders", true),
@@ -31,7 +31,7 @@ public sealed class UnmanagedResourcesTests
             12,
             change
                 .Effects.OfType<Effect.ApplyObject>()
-                .Count(effect => effect is { Exists: false, Options.FieldManager: MetadataKeys.FieldManager })
+                .Count(effect => effect is { Exists: false, FieldManager: MetadataKeys.FieldManager })
         );
     }
 
@@ -119,10 +119,7 @@ public sealed class UnmanagedResourcesTests
         var change = Assert.Single(new World().HasInGit(World.Cluster()).HasUnmanaged(World.Cluster()).Plan().Changes);
 
         Assert.IsType<Cause.FromCommit>(change.Cause);
-        Assert.Equal(
-            MetadataKeys.FieldManager,
-            Assert.IsType<Effect.ApplyObject>(change.Effects[0]).Options.FieldManager
-        );
+        Assert.Equal(MetadataKeys.FieldManager, Assert.IsType<Effect.ApplyObject>(change.Effects[0]).FieldManager);
     }
 
     [Fact]
