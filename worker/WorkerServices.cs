@@ -63,6 +63,7 @@ public static class WorkerServices
             .AddSetup(configuration)
             .AddAuditCheckpoints(configuration, checkpointNamespace)
             .AddHostedService(CreateFallback)
+            .AddHostedService<FullSpoolSignal>()
             .AddSingleton(provider => new ReadinessCheck(
                 "cluster",
                 provider.GetRequiredService<WatchCaches>().WhyNotReady

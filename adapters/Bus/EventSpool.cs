@@ -23,6 +23,7 @@ internal sealed class EventSpool : IDisposable
     private readonly SpoolFile _file;
     private volatile SpoolState _state;
     private long _durableSequence;
+    private long _rejectedBytes;
 
     private EventSpool(string directory, string role, long maxPendingBytes, SpoolLock directoryLock, ILogger logger)
     {
@@ -46,8 +47,17 @@ internal sealed class EventSpool : IDisposable
     /// </summary>
     public bool IsUnused { get; private set; }
 
-    /// <summary>The oldest unconfirmed event; null if Kafka has confirmed all events.</summary>
-    public PendingEvent? OldestPending => _state.Oldest;
+    /// <summary>Whether the spool has rejected events, and still has no room for them.</summary>
+    public bool IsFull
+    {
+        get
+        {
+            lock (_sync)
+                return _rejectedBytes > 0
+                    && PendingCount > 0
+                    && _state.PendingBytes + _rejectedBytes > _maxPendingBytes;
+        }
+    }
 
     /// <summary>Locks the directory and opens the spool in it.</summary>
     /// <param name="role">The prefix of a new producer's name, such as <c>reconciler</c>.</param>
@@ -173,7 +183,10 @@ internal sealed class EventSpool : IDisposable
     private void Append(PendingEvent[] events, long reserveBytes)
     {
         var bytes = events.Sum(pending => (long)pending.Bytes.Length);
-        if (_state.PendingBytes + bytes - reserveBytes > _maxPendingBytes)
+        var isFull = _state.PendingBytes + bytes - reserveBytes > _maxPendingBytes;
+        if (reserveBytes == 0)
+            _rejectedBytes = isFull ? bytes : 0;
+        if (isFull)
             throw new SpoolException(
                 $"the spool is full: {PendingCount} unconfirmed events use {_state.PendingBytes} of "
                     + $"{_maxPendingBytes} bytes; restore the connection to Kafka"

@@ -69,8 +69,8 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
     /// <summary>The number of events in the spool that Kafka has not confirmed.</summary>
     public int PendingCount => _spool.PendingCount;
 
-    /// <summary>The time of the oldest unconfirmed event; null if there is none.</summary>
-    public DateTimeOffset? OldestPending => _spool.OldestPending?.Time;
+    /// <inheritdoc cref="EventSpool.IsFull"/>
+    public bool IsSpoolFull => _spool.IsFull;
 
     /// <summary>
     /// Whether events are sent to Kafka as they are published. False while Kafka is unreachable, and during recovery

@@ -76,6 +76,10 @@ public sealed class LeaderElection
             await For(leaseName).RunTermAsync((_, token) => lead(token), cancellationToken);
     }
 
+    /// <summary>Renews a Lease in the name of this process whenever a condition is true, until it is canceled.</summary>
+    public Task SignalAsync(string leaseName, Func<bool> condition, CancellationToken cancellationToken) =>
+        CreateElector(leaseName).ReserveAsync(_identity, condition, cancellationToken);
+
     private LeaderElector CreateElector(string leaseName)
     {
         var client = new LeaseClient(_api, KeyOf(leaseName), _options.AttemptTimeout, _time, _logger);

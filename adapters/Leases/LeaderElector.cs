@@ -75,11 +75,13 @@ public sealed class LeaderElector
     /// Renews the Lease for a holder that several processes share, until it is canceled. It replaces any other holder
     /// without waiting, so no process can lead while one of them is running.
     /// </summary>
-    public async Task ReserveAsync(string sharedHolder, CancellationToken cancellationToken)
+    /// <param name="isNeeded">Checked before each renewal. The Lease expires while it returns false.</param>
+    public async Task ReserveAsync(string sharedHolder, Func<bool> isNeeded, CancellationToken cancellationToken)
     {
         while (true)
         {
-            await _client.TryAsync(WriteAsync, cancellationToken);
+            if (isNeeded())
+                await _client.TryAsync(WriteAsync, cancellationToken);
             await Task.Delay(_options.RetryPeriod, _time, cancellationToken);
         }
 

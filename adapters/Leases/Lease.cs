@@ -18,6 +18,9 @@ public sealed class Lease(KubeObject live)
     /// <summary>The label selector for the Leases of GitOpsKafka.</summary>
     public const string Selector = "app.kubernetes.io/name=gitopskafka";
 
+    /// <summary>The Lease that each worker renews while its spool is full.</summary>
+    public const string FullSpoolName = "gitopskafka-worker-spool";
+
     /// <summary>The identity of the holder; empty if the Lease is free.</summary>
     public string Holder => live.At("spec", "holderIdentity")?.GetString() ?? "";
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
@@ -29,6 +30,31 @@ internal sealed class GroupCommitter(
 
     /// <summary>Whether any member has been removed from its group.</summary>
     public bool HasRemovedMembers { get; private set; }
+
+    /// <summary>Returns an offset of the group that a commit would change, or null if there is none.</summary>
+    public async Task<ReplacedOffset?> FindReplacedAsync(
+        string group,
+        IEnumerable<CommittedOffset> offsets,
+        CancellationToken cancellationToken
+    )
+    {
+        var results = _shareGroups.Contains(group)
+            ? await client.ReadShareOffsetsAsync([group], cancellationToken)
+            : await client.ReadGroupOffsetsAsync([group], cancellationToken);
+        if (results[group].Failure is { } failure)
+        {
+            throw failure.Code is { } code && IsPermanent((ErrorCode)code)
+                ? ToException($"read the offsets of group {group}", (ErrorCode)code)
+                : ClusterClient.ToException(failure);
+        }
+
+        var restored = offsets.ToDictionary(offset => offset.Partition, offset => offset.Offset);
+        return results[group]
+            .GetOrThrow()
+            .Where(own => own.Offset >= 0 && restored.GetValueOrDefault(own.Partition, own.Offset) != own.Offset)
+            .Select(own => new ReplacedOffset(group, own.Partition.Topic, own.Partition.Number, own.Offset))
+            .FirstOrDefault();
+    }
 
     /// <returns>False if the group has members, so that nothing was committed.</returns>
     public async Task<bool> TryCommitAsync(

@@ -156,7 +156,7 @@ internal sealed class RestoreRunner(
             await watch;
         }
 
-        // The warning also reaches a worker or a CLI of a release that does not know the list.
+        // The CLI prints the warnings, and not the list.
         var report = Status.Report;
         if (report.Missing.Count > 0)
             report = report with

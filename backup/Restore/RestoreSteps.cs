@@ -86,6 +86,7 @@ internal sealed class RestoreSteps(RestoreContext context, BackupReader reader, 
 
         ReportLosses();
         ReportGroups();
+        ReportReplacedOffsets();
         await RemoveFenceAsync(fence, cancellationToken);
     }
 
@@ -229,6 +230,7 @@ internal sealed class RestoreSteps(RestoreContext context, BackupReader reader, 
         {
             foreach (var group in ListPendingOffsets())
             {
+                await RecordReplacedAsync(group, cancellationToken);
                 if (!await _committer.TryCommitAsync(group.Key, [.. group], cancellationToken))
                 {
                     active.Add(group.Key);
@@ -249,6 +251,41 @@ internal sealed class RestoreSteps(RestoreContext context, BackupReader reader, 
         }
 
         return active;
+    }
+
+    /// <summary>
+    /// Stores that a commit overwrites the offsets of a group, before it destroys that evidence. Kafka does not show who
+    /// has set them, so the restore cannot tell a deliberate reset from the commits of a consumer, and only warns.
+    /// </summary>
+    private async Task RecordReplacedAsync(
+        IGrouping<string, CommittedOffset> group,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            !_progress.ReplacedOffsets.Any(known => known.Group == group.Key)
+            && await _committer.FindReplacedAsync(group.Key, group, cancellationToken) is { } replaced
+        )
+            await SaveAsync(
+                _progress with
+                {
+                    ReplacedOffsets = [.. _progress.ReplacedOffsets, replaced],
+                },
+                cancellationToken
+            );
+    }
+
+    private void ReportReplacedOffsets()
+    {
+        if (_progress.ReplacedOffsets.Count == 0)
+            return;
+        var groups = _progress.ReplacedOffsets.Select(own =>
+            $"{own.Group} (was at {own.Offset} in {own.Topic}-{own.Partition})"
+        );
+        var warning =
+            $"The restore has overwritten offsets that these groups already had: {RestoreErrors.List(groups)}. "
+            + "If an offset reset had set them, request it again with a new ID.";
+        context.Status.Update(report => report with { Warnings = RestoreStatus.Limit([warning, .. stored.Warnings]) });
     }
 
     /// <summary>Returns the offsets that have not been committed, by group.</summary>

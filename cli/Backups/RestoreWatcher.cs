@@ -13,7 +13,7 @@ internal sealed class RestoreWatcher(RestoreRunner runner, CliConsole console, T
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(5);
 
-    private bool _hasShownWarnings;
+    private readonly HashSet<string> _shownWarnings = new(StringComparer.Ordinal);
     private JobFault? _fault;
     private RestorePhase _phase;
     private string? _progress;
@@ -35,11 +35,10 @@ internal sealed class RestoreWatcher(RestoreRunner runner, CliConsole console, T
     {
         if (current.Restore is not { } report)
             return;
-        if (!_hasShownWarnings && report is { Warnings.Count: > 0, WasAlreadyCompleted: false })
+        if (!report.WasAlreadyCompleted)
         {
-            foreach (var warning in report.Warnings)
+            foreach (var warning in report.Warnings.Where(_shownWarnings.Add))
                 console.Warn(warning);
-            _hasShownWarnings = true;
         }
 
         var isDue = report.Phase != _phase || time.GetElapsedTime(_progressShownAt) >= ProgressInterval;

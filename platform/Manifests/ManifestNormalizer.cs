@@ -40,13 +40,23 @@ internal sealed partial class ManifestNormalizer(ManifestErrorList errors, Manif
                     return scalar;
                 }
 
-                var result = scalar.Kind == ScalarKind.Boolean ? "a boolean" : "a number and changes its digits";
-                errors.Add(position, YamlRules.Unquoted, $"kubectl reads this value as {result}; quote it", path);
+                errors.Add(position, YamlRules.Unquoted, DescribeRewrite(schema, scalar.Kind), path);
                 // The other checks get the quoted value, so that they do not repeat this error.
                 return new ManifestNode.Scalar(scalar.Position, ScalarKind.Text, rawText);
             default:
                 return node;
         }
+    }
+
+    /// <summary>A free-form value, such as the offset of a connector, keeps its type, so quotes change its meaning.</summary>
+    private static string DescribeRewrite(SchemaNode schema, ScalarKind kind)
+    {
+        var (result, plainForm) =
+            kind == ScalarKind.Boolean
+                ? ("a boolean", "true or false")
+                : ("a number and changes its digits", "the number in its shortest form, such as 1 for 1.0");
+        var remedy = schema is SchemaNode.FreeForm ? $"write {plainForm}, or quote it if it must be text" : "quote it";
+        return $"kubectl reads this value as {result}; {remedy}";
     }
 
     private ManifestNode.Map VisitMap(SchemaNode schema, ManifestNode.Map map, FieldPath path)

@@ -17,6 +17,9 @@ public sealed record PastCommit(Commit Commit, ImmutableHashSet<string> ChangedP
     /// <summary>The resources that differ in <see cref="ComparedFiles"/>, each with its file.</summary>
     public ImmutableDictionary<ResourceKey, string> Edits { get; init; } = [];
 
+    /// <summary>For each folder that was rendered before and after the commit, the resources that differ.</summary>
+    public ImmutableDictionary<string, ImmutableHashSet<ResourceKey>> RenderedEdits { get; init; } = [];
+
     /// <summary>For a merge, the last commits of the merged branch, newest first.</summary>
     public ImmutableArray<PastCommit> Merged { get; init; } = [];
 
@@ -27,6 +30,8 @@ public sealed record PastCommit(Commit Commit, ImmutableHashSet<string> ChangedP
     /// <summary>Returns whether the commit changed what a folder renders for a resource, or may have.</summary>
     public bool MayEditRendered(ResourceKey key, string folder)
     {
+        if (RenderedEdits.TryGetValue(folder, out var edited))
+            return edited.Contains(key);
         if (!ChangesFolder(folder))
             return false;
         if (folder.Length > 0 && ChangesFile(folder))

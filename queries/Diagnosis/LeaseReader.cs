@@ -70,7 +70,9 @@ internal sealed class LeaseReader(IKubernetesApi api)
     private async Task<List<KubeObject>> GetAsync(string @namespace, CancellationToken cancellationToken)
     {
         var leases = new List<KubeObject>();
-        foreach (var name in new[] { ProcessFindings.ReconcilerLease, ProcessFindings.WorkerLease })
+        foreach (
+            var name in new[] { ProcessFindings.ReconcilerLease, ProcessFindings.WorkerLease, Lease.FullSpoolName }
+        )
         {
             if (
                 await api.GetAsync(new ObjectKey(ResourceType.Leases, @namespace, name), cancellationToken) is { } lease

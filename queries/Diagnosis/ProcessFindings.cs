@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
+using GitOpsKafka.Adapters.Leases;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Resources;
 
@@ -8,7 +10,8 @@ namespace GitOpsKafka.Queries.Diagnosis;
 
 /// <summary>
 /// Finds the processes of an installation that have stopped. A stopped process cannot change its conditions to Unknown,
-/// so the reader checks the Leases that the process renews, or the heartbeat of <c>gitopskafka run</c>. Pure.
+/// so the reader checks the Leases that the process renews, or the heartbeat of <c>gitopskafka run</c>. Another
+/// Lease shows a worker whose spool is full. Pure.
 /// </summary>
 public static class ProcessFindings
 {
@@ -43,7 +46,12 @@ public static class ProcessFindings
             .Where(sign => now - sign.At > MaxSilence && now - sign.At > sign.Duration)
             .OrderBy(sign => sign.Namespace, StringComparer.Ordinal)
             .ThenBy(sign => sign.Process, StringComparer.Ordinal)
-            .Select(Describe);
+            .Select(Describe)
+            .Concat(
+                leases
+                    .Where(lease => lease.Key.Name == Lease.FullSpoolName && now - RenewedAt(lease) <= MaxSilence)
+                    .Select(DescribeFullSpool)
+            );
     }
 
     /// <summary>Describes resources from Git for which neither a source nor a Lease exists.</summary>
@@ -91,6 +99,17 @@ public static class ProcessFindings
                 + "(see 'gitopskafka docs troubleshooting.md#the-reconciler-or-the-worker-is-not-running').",
         };
     }
+
+    private static StatusFinding DescribeFullSpool(KubeObject lease) =>
+        new(
+            ResourceKey.Of(LiveResources.SourceKind, lease.Key.Namespace, "*"),
+            StatusLevel.Error,
+            PassFailures.SpoolFull,
+            $"the spool of worker {new Lease(lease).Holder} is full, so it applies no change"
+        )
+        {
+            Remedy = "Restore the event topic (see 'gitopskafka docs troubleshooting.md#events-stay-in-the-spool').",
+        };
 
     private static DateTimeOffset? RenewedAt(KubeObject lease) => Parse(lease.At("spec", "renewTime")?.GetString());
 

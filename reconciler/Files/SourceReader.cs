@@ -50,6 +50,10 @@ internal sealed class SourceReader<TFile>(GitSourceOptions options, ManifestRead
         };
     }
 
+    /// <summary>Renders one kustomization or chart without parsing its output.</summary>
+    public RenderedFolder Render(RepositoryEntry marker, CancellationToken cancellationToken) =>
+        _renderer.Render([RenderSelection.Scan(marker, options)], cancellationToken)[0];
+
     /// <summary>Removes the cached renders that were not used since the last call.</summary>
     public void EvictUnusedRenders() => _renderer.EvictUnused();
 

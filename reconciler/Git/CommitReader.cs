@@ -236,6 +236,14 @@ internal sealed class CommitReader<TFile>(
         {
             Verify = past => Signers?.Verify(repository, past) != false,
         };
+        if ((_lastUsedSha ?? sequence.LastUsedSha) is { } applied && content.Renders.Count > 0)
+        {
+            var reader = new RenderedEditReader(repository, options, (past, marker) =>
+                history.Verify(past) ? _files.Render(marker, ClosingToken) : null
+            );
+            commits = reader.AddEdits(commits, applied, content.Renders.Select(render => render.Job));
+        }
+
         return revision with
         {
             Ignored = _removals.AddEvidence(ignored, history, content.Renders, ClosingToken),

@@ -51,7 +51,7 @@ internal sealed class OwnershipFallback : BackgroundService
                     token => WaitForOtherMembershipAsync(isInGroup, token),
                     token =>
                         isInGroup
-                            ? _election.For(_leaseName).ReserveAsync(GroupHolder, token)
+                            ? _election.For(_leaseName).ReserveAsync(GroupHolder, () => true, token)
                             : _election.RunAsync(_leaseName, OwnAllAsync, token)
                 );
             }

@@ -16,6 +16,9 @@ internal sealed record StoredProgress
     public ImmutableDictionary<string, StartedTopic> Topics { get; init; } =
         ImmutableDictionary<string, StartedTopic>.Empty;
 
+    /// <summary>One offset of each group whose own offsets the restore has overwritten.</summary>
+    public IReadOnlyList<ReplacedOffset> ReplacedOffsets { get; init; } = [];
+
     /// <summary>Whether only the removal of the fence remains.</summary>
     [JsonPropertyName("committed")]
     public bool IsCommitted { get; init; }

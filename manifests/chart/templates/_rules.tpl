@@ -186,7 +186,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 {{- if not .Values.events.bootstrapServers }}
 - {apiGroups: [""], resources: [secrets], resourceNames: [gitopskafka-events-reader], verbs: [get]}
 {{- end }}
-- {apiGroups: [coordination.k8s.io], resources: [leases], resourceNames: [gitopskafka-reconciler, gitopskafka-worker], verbs: [get]}
+- {apiGroups: [coordination.k8s.io], resources: [leases], resourceNames: [gitopskafka-reconciler, gitopskafka-worker, gitopskafka-worker-spool], verbs: [get]}
 {{- end }}
 
 {{/* It takes the names of KafkaClusters. The list must not be empty, because the rule would then match every Secret. */}}
@@ -221,6 +221,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 {{- range include "gitopskafka.rules.view" . | fromYamlArray }}
 - {{ set . "verbs" (list "list") | toJson }}
 {{- end }}
+- {apiGroups: [""], resources: [secrets], verbs: [list]}
 {{- end }}
 
 {{- define "gitopskafka.rules.validating" }}

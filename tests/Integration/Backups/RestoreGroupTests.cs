@@ -101,6 +101,25 @@ public sealed class RestoreGroupTests(SharedCaptureBrokers brokers)
     }
 
     [SkippableFact]
+    public async Task Restore_warns_if_it_overwrites_the_offsets_of_a_reset()
+    {
+        var scenario = await CreateAsync((await brokers.GetAsync()).Kafka);
+        var untouched = scenario.Name("untouched");
+        await scenario.BackUpOrdersAsync(10);
+        await scenario.CommitAsync(
+            new(scenario.Billing, [new(scenario.Orders, 0, 5)]),
+            new(untouched, [new(scenario.Orders, 0, 2)])
+        );
+        await scenario.Kafka.CreateTopicAsync(scenario.Orders, 1, "retention.ms=-1");
+        await scenario.Kafka.CommitAsync(scenario.Billing, scenario.Orders, 0, 0);
+
+        var report = await scenario.RestoreAsync();
+
+        Assert.Contains($"already had: {scenario.Billing} (was at 0 in {scenario.Orders}-0). If", report.Warnings[0]);
+        Assert.Equal(SampleRecord.At(5), scenario.ReadNext(scenario.Billing, scenario.Orders));
+    }
+
+    [SkippableFact]
     public async Task Recreated_topic_does_not_rewind_the_group_in_other_topics()
     {
         var scenario = await CreateAsync((await brokers.GetAsync()).Kafka);

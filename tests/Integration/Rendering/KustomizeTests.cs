@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Git;
 using static GitOpsKafka.Tests.Support.Git.SampleRepository;
@@ -35,6 +36,32 @@ public sealed class KustomizeTests : IDisposable
         Assert.Equal(["streaming/orders"], await _repository.AcceptedAsync());
         var topic = (KafkaTopic)Assert.Single((await _repository.PollAsync()).Resources).Value.Value;
         Assert.Equal(24, topic.Spec.Partitions);
+    }
+
+    [SkippableTheory]
+    [InlineData("prod/partitions.yaml")]
+    [InlineData("base/kustomization.yaml")]
+    public async Task Later_edit_of_the_kustomization_is_only_the_cause_of_what_it_changes(string editedFile)
+    {
+        _repository.Options.Path = "prod";
+        await _repository.CommitAndReadAsync();
+        var text =
+            editedFile == "prod/partitions.yaml"
+                ? Patch(48)
+                : "resources: [topics.yaml]\ncommonAnnotations: {team: shop}";
+        var edit = _repository.Write(editedFile, text).Commit();
+        var addition = _repository
+            .Write("prod/carts.yaml", Topic("carts"))
+            .Write("prod/kustomization.yaml", Overlay().Replace("../base,", "../base, carts.yaml,"))
+            .Commit();
+        _repository.Write("prod/kustomization.yaml", $"# Production\n{_repository.Read("prod/kustomization.yaml")}");
+
+        var revision = await _repository.CommitAndReadAsync();
+
+        Assert.Equal(
+            [addition[..8], edit[..8]],
+            revision.Resources.Values.Select(desired => CommitOrigins.DescribeAuthor(desired, revision).Split(' ')[^1])
+        );
     }
 
     [SkippableFact]

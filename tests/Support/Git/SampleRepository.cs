@@ -85,14 +85,19 @@ internal sealed class SampleRepository : IDisposable
     /// <summary>Commits the working tree and reads it as the reconciler does.</summary>
     public Task<Revision> CommitAndReadAsync()
     {
-        using (var repository = new Repository(Root))
-        {
-            var author = new Signature("Ada", "ada@example.com", DateTimeOffset.UnixEpoch.AddYears(56));
-            Commands.Stage(repository, "*");
-            repository.Commit("Change the platform", author, author, new CommitOptions { AllowEmptyCommit = true });
-        }
-
+        Commit();
         return PollAsync();
+    }
+
+    /// <summary>Commits all files without reading the commit, and returns its SHA.</summary>
+    public string Commit()
+    {
+        using var repository = new Repository(Root);
+        var author = new Signature("Ada", "ada@example.com", DateTimeOffset.UnixEpoch.AddYears(56));
+        Commands.Stage(repository, "*");
+        return repository
+            .Commit("Change the platform", author, author, new CommitOptions { AllowEmptyCommit = true })
+            .Sha;
     }
 
     /// <summary>Reads the branch again without a new commit.</summary>

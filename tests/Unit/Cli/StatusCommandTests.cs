@@ -343,6 +343,17 @@ public sealed class StatusCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Full_spool_of_a_worker_is_a_finding_until_its_Lease_is_a_minute_old()
+    {
+        AddLease("gitopskafka-worker-spool");
+
+        Assert.Equal(["error SpoolFull GitSource/gitopskafka/*"], await FindingsAsync("-A"));
+        Assert.Equal(1, (await _cli.RunAsync("status", "topic/orders")).Code);
+        _cli.Time.Advance(TimeSpan.FromSeconds(61));
+        Assert.Empty(await FindingsAsync("-A"));
+    }
+
+    [Fact]
     public async Task Leases_of_the_installation_that_applied_the_resources_decide()
     {
         Add("GitSource/team-b/apps", Ready);

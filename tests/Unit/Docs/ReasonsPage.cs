@@ -587,7 +587,7 @@ internal static class ReasonsPage
         ],
         [
             "SpoolFull",
-            "The reconciler's spool is full, so it can neither request nor cancel a change.",
+            "The spool of the reconciler or of a worker is full, so changes are not requested, canceled or applied.",
             "Restore the [event topic](../troubleshooting.md#events-stay-in-the-spool).",
         ],
         ["RepositoryEmpty", "The repository has no commits.", "Push a commit."],

@@ -105,6 +105,20 @@ public sealed class EventSpoolTests : IDisposable
     }
 
     [Fact]
+    public async Task Spool_is_full_from_a_rejection_until_it_accepts_events_again()
+    {
+        using var spool = EventSpool.Open(_folder.Path, "worker", 8000, NullLogger.Instance);
+        await spool.AppendAsync(Seal(1));
+        Assert.False(spool.IsFull);
+
+        await Assert.ThrowsAsync<SpoolException>(() => spool.AppendAsync(Seal(99)));
+        Assert.True(spool.IsFull);
+
+        await spool.AppendAsync(Seal(1));
+        Assert.False(spool.IsFull);
+    }
+
+    [Fact]
     public async Task Wait_for_confirmation_ends_when_all_earlier_events_are_confirmed()
     {
         using var spool = Open();

@@ -27,7 +27,7 @@ public sealed class KafkaEventPublisherTests(MockBusFixture bus) : IClassFixture
         var report = AuditLogVerifier.Verify(records, [publisher.Head]);
         Assert.Equal(500, records.Count);
         Assert.Empty(report.Findings);
-        Assert.Equal((0, null), (publisher.PendingCount, publisher.OldestPending));
+        Assert.Equal(0, publisher.PendingCount);
         Assert.True(records.Select(record => record.Partition).Distinct().Count() > 1);
     }
 
@@ -143,7 +143,6 @@ public sealed class KafkaEventPublisherTests(MockBusFixture bus) : IClassFixture
 
         await publisher.PublishAsync(Batch(1, 10), CancellationToken.None);
         Assert.Equal(10, publisher.PendingCount);
-        Assert.NotNull(publisher.OldestPending);
         Assert.False(publisher.IsConnected);
 
         proxy.Open();

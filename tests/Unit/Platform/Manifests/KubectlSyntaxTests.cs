@@ -108,6 +108,18 @@ public sealed class KubectlSyntaxTests
     }
 
     [Fact]
+    public void Number_in_an_offset_must_be_shortened_because_quotes_would_make_it_text()
+    {
+        const string Offsets =
+            "  offsets: {id: a, action: alter, offsets: [{partition: {file: a}, offset: {position: 1.0}}]}\n";
+
+        var error = Assert.Single(Read(Connector + Offsets).Errors, error => error.RuleId == "YAML-21");
+
+        Assert.Contains("write the number in its shortest form", error.Message, StringComparison.Ordinal);
+        Assert.Empty(Read(Connector + Offsets.Replace("1.0", "1")).Errors);
+    }
+
+    [Fact]
     public void Document_of_another_tool_needs_no_quotes()
     {
         var file = Read($"on: push\nenv: {{debug: off}}\n---\n{Topic}");
