@@ -1,8 +1,7 @@
 namespace GitOpsKafka.Adapters.Bus;
 
 /// <summary>
-/// Stores the id of the topic that a spool has sent its events to. It is a separate file, so that the format of the
-/// journal stays readable for earlier releases. Not thread-safe.
+/// Stores the id of the topic that a spool has sent its events to. Not thread-safe.
 /// </summary>
 internal sealed class TopicIdFile(string spoolDirectory)
 {

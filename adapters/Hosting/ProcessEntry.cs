@@ -81,18 +81,19 @@ public static class ProcessEntry
     internal static string? DescribeInvalidSettings(Exception exception, SwitchTable switches)
     {
         if (exception is InvalidOperationException invalid && IsConversionFailure(invalid))
-        {
-            var hint = invalid.InnerException?.Message == GoDuration.Hint ? $": {GoDuration.Hint}" : "";
-            return invalid.Message.TrimEnd('.') + hint;
-        }
+            return invalid.InnerException is FormatException format
+                ? $"{invalid.Message.TrimEnd('.')}: {format.Message}"
+                : invalid.Message;
 
         IReadOnlyList<Exception> causes = exception is AggregateException aggregate
             ? aggregate.InnerExceptions
             : [exception];
         if (!causes.All(cause => cause is OptionsValidationException))
             return null;
-        var failures = causes.Cast<OptionsValidationException>().SelectMany(cause => cause.Failures);
-        return string.Join(Environment.NewLine, failures.Select(switches.WithRemedy));
+        var failures = causes
+            .Cast<OptionsValidationException>()
+            .SelectMany(cause => cause.Failures, (cause, failure) => switches.WithRemedy(cause.OptionsType, failure));
+        return string.Join(Environment.NewLine, failures);
     }
 
     /// <summary>

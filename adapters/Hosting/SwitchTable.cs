@@ -74,15 +74,14 @@ public sealed record SwitchTable(string Program, string Purpose, ImmutableArray<
     }
 
     /// <summary>
-    /// Adds the flag and the environment variable to a validation failure of a required option. The validators know
-    /// only the name of the property, with which their messages start.
+    /// Adds the flag and the environment variable to the failure of a required option. The validators that .NET
+    /// generates report only a text, which starts with the name of the property.
     /// </summary>
-    public string WithRemedy(string failure)
+    /// <param name="options">The class of the options that failed.</param>
+    public string WithRemedy(Type options, string failure)
     {
-        var option = All.FirstOrDefault(candidate =>
-            candidate.Help.Contains(". Required", StringComparison.Ordinal)
-            && failure.StartsWith($"{candidate.Setting.Split(':')[^1]}: ", StringComparison.Ordinal)
-        );
+        var section = Sections.FirstOrDefault(known => known.Options == options).Name;
+        var option = All.FirstOrDefault(candidate => candidate.Setting == $"{section}:{failure.Split(':')[0]}");
         if (option is null || !failure.EndsWith(" is required.", StringComparison.Ordinal))
             return failure;
         return $"{failure} Set {option.Name} or {option.Setting.Replace(":", "__", StringComparison.Ordinal)}.";

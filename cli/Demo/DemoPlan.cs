@@ -14,7 +14,6 @@ internal sealed class DemoPlan(CliServices services, string folder, Timeline tim
     public async Task ShowAsync(CancellationToken cancellationToken)
     {
         timeline.WriteCommand("gitopskafka plan");
-        await using var output = new StringWriter();
         var request = new PlanRequest(
             Paths: ["."],
             Revision: null,
@@ -30,14 +29,13 @@ internal sealed class DemoPlan(CliServices services, string folder, Timeline tim
         var handler = new PlanHandler(
             services with
             {
-                Console = new CliConsole(output, output),
+                Console = new CliConsole(TextWriter.Null, TextWriter.Null) { Receiver = Show },
                 WorkingDirectory = folder,
             }
         );
-        var exitCode = await handler.RunAsync(request, cancellationToken);
-        foreach (var line in output.ToString().TrimEnd().Split('\n'))
-            timeline.Write(line, PlanLines.ToneOf(line));
-        if (exitCode != ExitCode.Findings)
+        if (await handler.RunAsync(request, cancellationToken) != ExitCode.Findings)
             throw new DemoFailedException("expected a plan with changes");
     }
+
+    private void Show(StyledLine line) => timeline.Write($"{line}", line.Parts is [var only] ? only.Tone : Tone.Plain);
 }

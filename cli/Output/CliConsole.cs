@@ -23,6 +23,9 @@ internal sealed class CliConsole(
 
     public TextWriter Error => error;
 
+    /// <summary>Receives each line with its tones instead of the writers; null to write the lines.</summary>
+    public Action<StyledLine>? Receiver { get; init; }
+
     public static CliConsole OfProcess()
     {
         // Any non-empty value of NO_COLOR disables color: https://no-color.org.
@@ -64,9 +67,11 @@ internal sealed class CliConsole(
 
     public void Warn(string text) => Note(StyledLine.Of(("warning: ", Tone.Warning), (text, Tone.Plain)));
 
-    private static void Write(TextWriter writer, IAnsiConsole? ansi, StyledLine line)
+    private void Write(TextWriter writer, IAnsiConsole? ansi, StyledLine line)
     {
-        if (ansi is not null)
+        if (Receiver is not null)
+            Receiver(line);
+        else if (ansi is not null)
             ansi.Write(new ColoredLine(line));
         else
             writer.Write($"{line}\n");

@@ -1,27 +1,19 @@
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Outlines;
 
 namespace GitOpsKafka.Cli.Output;
 
 /// <summary>Adds color to the lines of <see cref="PlanPrinter"/>. Pure.</summary>
 internal static class PlanLines
 {
-    public static IEnumerable<StyledLine> Of(
-        Plan plan,
-        Func<Change, IEnumerable<string>> describe,
-        Func<Change, ChangeOutline> outline
-    ) => PlanPrinter.Print(plan, describe, outline).Select(line => StyledLine.Of((line, ToneOf(line))));
+    public static StyledLine Style(PlanLine line) => StyledLine.Of((line.Text, ToneOf(line.Kind)));
 
-    public static Tone ToneOf(string line) =>
-        line switch
+    private static Tone ToneOf(PlanLineKind kind) =>
+        kind switch
         {
-            ['+', ..] => Tone.Success,
-            ['~' or '*', ..] => Tone.Warning,
-            ['-' or '!', ..] => Tone.Error,
-            _ when line.StartsWith("  blocked:", StringComparison.Ordinal)
-                    || line.StartsWith("  risk:", StringComparison.Ordinal) => Tone.Error,
-            _ when line.StartsWith("  from ", StringComparison.Ordinal)
-                    || line.StartsWith("  generated objects:", StringComparison.Ordinal) => Tone.Faint,
+            PlanLineKind.Creation => Tone.Success,
+            PlanLineKind.Update => Tone.Warning,
+            PlanLineKind.Danger => Tone.Error,
+            PlanLineKind.Detail => Tone.Faint,
             _ => Tone.Plain,
         };
 }

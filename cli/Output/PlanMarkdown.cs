@@ -154,7 +154,10 @@ internal static class PlanMarkdown
         // The text form without its headline and fields has the effects, the risk and the location.
         List<string> remarks =
         [
-            .. Limit(PlanPrinter.PrintBlock(change, outline with { Fields = [] }).Skip(1), MaxRemarks),
+            .. Limit(
+                PlanPrinter.PrintBlock(change, outline with { Fields = [] }).Skip(1).Select(line => line.Text),
+                MaxRemarks
+            ),
             .. Limit(describe(change), MaxRemarks).Select(remark => "  " + remark),
         ];
         if (remarks.Count > 0)

@@ -15,11 +15,6 @@ internal sealed record PlannedEffect(string Kind, string Summary, RiskClass Risk
     {
         var data = EffectData.Of(effect);
         var plan = (effect as IReplicaMoveEffect)?.Plan;
-        return new PlannedEffect(
-            data.Kind,
-            data.Summary,
-            data.AllRisks().LastOrDefault(),
-            plan is { IsEmpty: false } ? plan.Moves : null
-        );
+        return new PlannedEffect(data.Kind, data.Summary, data.Risk, plan is { IsEmpty: false } ? plan.Moves : null);
     }
 }

@@ -10,8 +10,8 @@ using GitOpsKafka.Platform.Servers;
 namespace GitOpsKafka.Controllers.Deletions;
 
 /// <summary>
-/// Sets <c>status.onlyObserved</c> of the topics and connectors of a server in the mode Observe, if the mode Manage or
-/// an earlier release has written their status. No change does that, because those resources have not changed.
+/// Sets <c>status.onlyObserved</c> of the topics and connectors of a server in the mode Observe, if their status
+/// lacks it after a switch to that mode. No change does that, because those resources have not changed.
 /// </summary>
 internal sealed class ObserveModeLoop(StatusWriter status) : ControlLoop
 {

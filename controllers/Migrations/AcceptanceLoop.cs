@@ -10,8 +10,8 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Migrations;
 
 /// <summary>
-/// Adds the <see cref="Acceptance"/> to each status that an earlier release wrote. The annotations of such a resource
-/// would otherwise be trusted until its next change.
+/// Adds the <see cref="Acceptance"/> to each status that a release before 0.2.0 wrote. Such a release recorded the
+/// accepted version only in annotations.
 /// </summary>
 internal sealed class AcceptanceLoop(StatusWriter status) : ControlLoop
 {
@@ -21,8 +21,16 @@ internal sealed class AcceptanceLoop(StatusWriter status) : ControlLoop
             IsSequential = true,
         };
 
-    public override bool Selects(KubeObject live, ObservedState observed) =>
-        !live.IsTerminating && Acceptance.IsMissingFrom(live);
+    public override bool Selects(KubeObject live, ObservedState observed) => !live.IsTerminating && IsMissingFrom(live);
+
+    /// <summary>
+    /// Returns the record that this migration stores, or null if the resource needs none. Any other write of the status
+    /// can come first, so it must include that record too.
+    /// </summary>
+    public static Acceptance? Convert(KubeObject live) =>
+        IsMissingFrom(live) && live.Annotation(MetadataKeys.DesiredHash) is { } hash
+            ? Acceptance.None.After(hash, live.Annotation(MetadataKeys.AppliedSpec), live)
+            : null;
 
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
@@ -36,4 +44,7 @@ internal sealed class AcceptanceLoop(StatusWriter status) : ControlLoop
             return LoopResult.Retry;
         }
     }
+
+    private static bool IsMissingFrom(KubeObject live) =>
+        live.ObservedGeneration > 0 && live.Status.Text(Acceptance.StatusField) is null;
 }

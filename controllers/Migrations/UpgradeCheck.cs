@@ -1,5 +1,6 @@
 using System.Net;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Migrations.Clusters;
 using GitOpsKafka.Controllers.Migrations.Groups;
 using GitOpsKafka.Controllers.Migrations.Users;
 using GitOpsKafka.Platform.Objects;
@@ -22,14 +23,33 @@ internal static class UpgradeCheck
     {
         var resources = new List<KubeObject>();
         foreach (var kind in ResourceKinds.All)
-            resources.AddRange(await ListAsync(api, new WatchScope(kind.Type, namespaces), cancellationToken));
+            resources.AddRange(await ListAsync(kind.Type));
+
+        // A first installation needs no access to the Secrets of other namespaces.
+        if (resources.Count > 0)
+            resources.AddRange(await ListAsync(ResourceType.Secrets, MetadataKeys.Cluster));
 
         // A worker stores a record before it reports a wait, so the records are read last.
-        var records = await ListAsync(api, new WatchScope(ResourceType.KafkaOperations, namespaces), cancellationToken);
-        return Find(resources.Concat(records));
+        return Find(resources.Concat(await ListAsync(ResourceType.KafkaOperations)));
+
+        async Task<List<KubeObject>> ListAsync(ResourceType type, string? selector = null)
+        {
+            var objects = new List<KubeObject>();
+            try
+            {
+                foreach (var scope in new WatchScope(type, namespaces).SplitByNamespace())
+                    objects.AddRange((await api.ListAsync(type, scope.Namespace, selector, cancellationToken)).Items);
+            }
+            catch (KubernetesApiException missing) when (missing.Status == HttpStatusCode.NotFound)
+            {
+                // The check runs before the CRDs are applied, so the installed release may not have this kind.
+            }
+
+            return objects;
+        }
     }
 
-    /// <param name="objects">The live resources and records. Objects of other types are ignored.</param>
+    /// <param name="objects">The live resources, records and Secrets. Objects of other types are ignored.</param>
     public static List<UnfinishedOperation> Find(IEnumerable<KubeObject> objects)
     {
         var byGroup = objects.OrderBy(live => live.Key).ToLookup(live => live.Key.Type.Group, StringComparer.Ordinal);
@@ -43,6 +63,10 @@ internal static class UpgradeCheck
                 .Select(live =>
                     FindRemoval(live) ?? UnrecordedResets.Find(live, records) ?? UnrecordedRotations.Find(live)
                 )
+                .OfType<UnfinishedOperation>(),
+            .. byGroup[ResourceType.Secrets.Group]
+                .Where(live => live.Key.Type == ResourceType.Secrets)
+                .Select(SharedSecrets.Find)
                 .OfType<UnfinishedOperation>(),
         ];
     }
@@ -67,25 +91,5 @@ internal static class UpgradeCheck
                 "fix what that resource reports and wait until this one is deleted, or restore its manifest"
             )
             : null;
-    }
-
-    private static async Task<List<KubeObject>> ListAsync(
-        IKubernetesApi api,
-        WatchScope all,
-        CancellationToken cancellationToken
-    )
-    {
-        var objects = new List<KubeObject>();
-        try
-        {
-            foreach (var scope in all.SplitByNamespace())
-                objects.AddRange((await api.ListAsync(scope.Type, scope.Namespace, null, cancellationToken)).Items);
-        }
-        catch (KubernetesApiException missing) when (missing.Status == HttpStatusCode.NotFound)
-        {
-            // The check runs before the CRDs are applied, so the installed release may not have this kind.
-        }
-
-        return objects;
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Migrations;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Policies;
 
@@ -19,7 +20,7 @@ internal sealed class Acceptances(TimeProvider time)
 
     public Acceptance Of(KubeObject live)
     {
-        var stored = Acceptance.Of(live);
+        var stored = AcceptanceLoop.Convert(live) ?? Acceptance.Of(live);
         return _recent.TryGetValue((live.Key, live.Uid), out var recent) && recent.Value.Serial > stored.Serial
             ? recent.Value
             : stored;

@@ -9,16 +9,12 @@ internal sealed class LoopStatusWriter(StatusWriter writer, TimeProvider time, I
 {
     private readonly MessageDeduplicator _failures = new(time);
 
-    /// <param name="status">The status, which is serialized as its runtime type.</param>
-    /// <returns>False if the API server did not accept the status.</returns>
-    public Task<bool> TryWriteAsync(KubeObject live, object status, CancellationToken cancellationToken) =>
-        TryAsync(live, () => writer.WriteAsync(live, status, cancellationToken));
-
     /// <summary>
     /// Writes a status unless the resource has changed since it was cached. That is not a failure, because the watch
     /// event for the newer version starts another pass.
     /// </summary>
-    /// <inheritdoc cref="TryWriteAsync"/>
+    /// <param name="status">The status, which is serialized as its runtime type.</param>
+    /// <returns>False if the API server did not accept the status.</returns>
     public Task<bool> TryWriteIfUnchangedAsync(KubeObject live, object status, CancellationToken cancellationToken) =>
         TryAsync(live, () => writer.WriteIfUnchangedAsync(live, status, cancellationToken));
 

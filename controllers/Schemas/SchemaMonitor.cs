@@ -162,7 +162,7 @@ internal sealed class SchemaMonitor(
                 next = statusOf(live) with { Version = previous.Version };
             }
 
-            // An earlier release or the mode Manage may have written the status. Only a change adopts the subject.
+            // The mode Manage may have written the status. Only a change adopts the subject.
             if (isReadOnly)
                 next = next with { OnlyObserved = true };
             await _writer.TryWriteIfUnchangedAsync(live, next, cancellationToken);

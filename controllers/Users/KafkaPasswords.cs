@@ -58,8 +58,7 @@ internal sealed record KafkaPasswords(IReadOnlyDictionary<string, int> Iteration
 
         if (!IsGenerated(user) || Iterations.Count == 0 || IsPending(user, revision))
             return false;
-        return !Iterations.ContainsKey(stored.UserName)
-            || (revision > 0 ? !Revisions.Contains(revision) : HasSuccessorWithoutRevision(user, stored));
+        return !Iterations.ContainsKey(stored.UserName) || (revision > 0 && !Revisions.Contains(revision));
     }
 
     /// <summary>Returns the desired credential with its revision. A certificate has none.</summary>
@@ -100,8 +99,8 @@ internal sealed record KafkaPasswords(IReadOnlyDictionary<string, int> Iteration
         PasswordRevisions.IsNewer(revision, Revision) && revision != user.Status?.PasswordRevision;
 
     /// <summary>
-    /// Returns whether only a rotation explains a count. An earlier release recorded no revision, and an odd count
-    /// from that time can also be from another owner or from a previous manifest.
+    /// Returns whether only a rotation explains a count. Before the status records a revision, an odd count can also be
+    /// from another owner or from a previous manifest.
     /// </summary>
     private bool HasCountOfRotation(KafkaUser user)
     {
@@ -109,16 +108,6 @@ internal sealed record KafkaPasswords(IReadOnlyDictionary<string, int> Iteration
         return (declared is not null || !ServerPolicy.ForKindOf(user.ClusterKey).KeepsUndeclared)
             && Iterations.Values.Contains(PasswordRevisions.ToIterations(declared, Revision));
     }
-
-    /// <summary>
-    /// Returns whether the user's second name has a password that the Secret does not know. That is the only trace of
-    /// a grace period that an earlier release started. A pending rotation replaces both passwords anyway.
-    /// </summary>
-    private bool HasSuccessorWithoutRevision(KafkaUser user, RotationState stored) =>
-        user.Status is { PasswordRevision: null, Credentials: { ActiveUserName: not null, Previous: null } }
-        && stored is { Previous: null, StagedPassword: null }
-        && Iterations.Count > 1
-        && !stored.IsRotationDue(user, user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate), null);
 
     private static bool IsGenerated(KafkaUser user) => user.Spec.Authentication?.Password is null;
 

@@ -49,7 +49,7 @@ internal sealed class UserHistories(
     )
     {
         var history = await ReadAsync(user, cancellationToken);
-        if (!history.HasProvided(provided))
+        if (!history.HasPassword(provided))
             return history;
         var secret = user.Spec.Authentication?.Password?.SecretKeyRef.Name;
         var problem =

@@ -5,36 +5,21 @@ namespace GitOpsKafka.Platform.Events;
 
 /// <summary>
 /// Groups the audit log by change: its request, the workers that started it, and its outcome. A change that is
-/// requested again after its outcome is open again. Adding an event returns a new projection. Immutable.
+/// requested again after its outcome is open again. Immutable.
 /// </summary>
 public sealed class AuditLogProjection
 {
-    private readonly ImmutableDictionary<ResourceKey, string> _lastRequested;
-
-    /// <param name="lastRequested">The id of the most recently requested change of each resource.</param>
-    private AuditLogProjection(
-        ImmutableSortedDictionary<string, ChangeHistory> changes,
-        ImmutableDictionary<ResourceKey, string> lastRequested
-    ) => (Changes, _lastRequested) = (changes, lastRequested);
-
-    public static AuditLogProjection Empty { get; } =
-        new(
-            ImmutableSortedDictionary.Create<string, ChangeHistory>(StringComparer.Ordinal),
-            ImmutableDictionary<ResourceKey, string>.Empty
-        );
+    private AuditLogProjection(ImmutableSortedDictionary<string, ChangeHistory> changes) => Changes = changes;
 
     /// <summary>The history of each change, by change id.</summary>
     public ImmutableSortedDictionary<string, ChangeHistory> Changes { get; }
 
     /// <summary>Builds the projection of the events.</summary>
     /// <param name="events">The events of each resource must be in topic order. Resources may be interleaved.</param>
-    public static AuditLogProjection Of(IEnumerable<EventEnvelope> events) => Empty.With(events);
-
-    public AuditLogProjection With(EventEnvelope envelope) => With([envelope]);
-
-    private AuditLogProjection With(IEnumerable<EventEnvelope> events)
+    public static AuditLogProjection Of(IEnumerable<EventEnvelope> events)
     {
-        var (changes, lastRequested) = (Changes.ToBuilder(), _lastRequested.ToBuilder());
+        var changes = ImmutableSortedDictionary.CreateBuilder<string, ChangeHistory>(StringComparer.Ordinal);
+        var lastRequested = new Dictionary<ResourceKey, string>();
         foreach (var envelope in events)
         {
             if (envelope.Data is PlatformEvent.ChangeRequested request)
@@ -62,7 +47,7 @@ public sealed class AuditLogProjection
                 changes[failed.ChangeId] = replaced with { Outcome = changes[lastId].Requested };
         }
 
-        return new AuditLogProjection(changes.ToImmutable(), lastRequested.ToImmutable());
+        return new AuditLogProjection(changes.ToImmutable());
     }
 
     private static void Add(ImmutableSortedDictionary<string, ChangeHistory>.Builder changes, EventEnvelope envelope)

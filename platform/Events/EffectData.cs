@@ -9,9 +9,7 @@ namespace GitOpsKafka.Platform.Events;
 /// effects. Immutable.
 /// </summary>
 /// <param name="Kind">The type name of the effect in camelCase, such as <c>scaleNodes</c>.</param>
-/// <param name="Risk">
-/// Only safe, restart or data loss, because earlier releases cannot read an event with another value.
-/// </param>
+/// <param name="Risk">The most severe risk of the step. If the field risks exists, it takes precedence.</param>
 public sealed record EffectData(string Kind, string Summary, RiskClass Risk)
 {
     /// <summary>All risks in increasing order of severity; null if <see cref="Risk"/> says everything.</summary>
@@ -22,10 +20,9 @@ public sealed record EffectData(string Kind, string Summary, RiskClass Risk)
     {
         var name = effect.GetType().Name;
         ImmutableArray<RiskClass> risks = [.. effect.Hazards.Select(hazard => hazard.Risk).Distinct().Order()];
-        var coarse = risks.LastOrDefault(risk => risk is RiskClass.Restart or RiskClass.DataLoss);
-        return new EffectData(char.ToLowerInvariant(name[0]) + name[1..], effect.Describe(), coarse)
+        return new EffectData(char.ToLowerInvariant(name[0]) + name[1..], effect.Describe(), risks.LastOrDefault())
         {
-            Risks = risks.All(risk => risk == coarse) ? null : risks,
+            Risks = risks.Length > 1 ? risks : null,
         };
     }
 

@@ -8,7 +8,7 @@ namespace GitOpsKafka.Platform.Planning;
 /// <param name="Reason">The reason of the condition, such as <c>KafkaUnreachable</c>.</param>
 /// <param name="IsRetryPending">
 /// The worker has stopped trying, so the reconciler must request the change again. Otherwise a worker is probably still
-/// trying. Releases before the RetryPending condition did not report the difference.
+/// trying.
 /// </param>
 /// <param name="Since">The transition time of the condition. It distinguishes one failure from the next.</param>
 public sealed record FailedAttempt(string Reason, bool IsRetryPending, DateTimeOffset? Since)

@@ -30,7 +30,7 @@ public static class ForeignObjects
                 claimants.Count == 0
                     ? label is null || hasLabel
                     : claimants.Exists(claimant => owners.Exists(owner => Matches(owner, claimant)));
-            return !isOwner || (desired is not null && AdoptedSecrets.OverwritesOtherOwner(desired, live));
+            return !isOwner;
         }
 
         // Tools that copy an object also copy its labels, so another owner takes precedence over them.

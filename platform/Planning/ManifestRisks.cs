@@ -15,20 +15,9 @@ namespace GitOpsKafka.Platform.Planning;
 /// </summary>
 public static class ManifestRisks
 {
-    private static readonly ObservedState NothingLive = new(
-        ResourceKinds.All.ToImmutableDictionary(
-            kind => kind.Type,
-            _ => ImmutableDictionary<ObjectKey, KubeObject>.Empty
-        )
-    );
-
     /// <summary>Returns the risks of replacing one valid version of a resource with another.</summary>
     public static IEnumerable<Hazard> Between(Resource previous, Resource desired, ObservedState observed) =>
         Hazard.Combine(Between(previous, desired, new RiskContext(observed, Revision: null)));
-
-    /// <inheritdoc cref="Between(Resource, Resource, ObservedState)"/>
-    internal static IEnumerable<Hazard> Between(Resource previous, Resource desired, IRelatedResources related) =>
-        Hazard.Combine(Between(previous, desired, new RiskContext(NothingLive, Revision: null) { Related = related }));
 
     /// <summary>
     /// Adds the risks of the new manifest to the effect that applies it, and to each effect the risks that depend on

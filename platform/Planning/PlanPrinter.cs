@@ -27,32 +27,30 @@ public static class PlanPrinter
     /// Returns the blocks, separated by empty lines and without a summary. An empty plan has no lines.
     /// </summary>
     /// <param name="describe">Returns further remarks about a change, without indentation.</param>
-    /// <param name="outline">Returns the effects to print. By default, all effects are listed.</param>
-    public static IEnumerable<string> Print(
+    /// <param name="outline">Returns the effects to print.</param>
+    public static IEnumerable<PlanLine> Print(
         Plan plan,
-        Func<Change, IEnumerable<string>>? describe = null,
-        Func<Change, ChangeOutline>? outline = null
+        Func<Change, IEnumerable<string>> describe,
+        Func<Change, ChangeOutline> outline
     ) =>
         plan
             .Changes.Select(change =>
-                PrintBlock(change, (outline ?? ChangeOutline.Detailed)(change))
-                    .Concat((describe?.Invoke(change) ?? []).Select(remark => "  " + remark))
+                PrintBlock(change, outline(change)).Concat(describe(change).Select(remark => Remark(remark)))
             )
             .Concat(plan.Outstanding.Select(Print))
-            .SelectMany((block, index) => index == 0 ? block : block.Prepend(""));
+            .SelectMany((block, index) => index == 0 ? block : block.Prepend(new PlanLine("")));
 
-    public static IEnumerable<string> Print(Change change) => PrintBlock(change, ChangeOutline.Detailed(change));
-
-    public static IEnumerable<string> PrintBlock(Change change, ChangeOutline outline) =>
+    public static IEnumerable<PlanLine> PrintBlock(Change change, ChangeOutline outline) =>
         [
-            Headline(change),
-            .. outline.Fields.Select(delta => "    " + Print(delta)),
+            new(Headline(change), StyleOf(change).Kind),
+            .. outline.Fields.Select(delta => new PlanLine("    " + Print(delta))),
             .. PrintEffects(change, outline),
-            .. PrintRemarks(change).Select(remark => "  " + remark),
+            .. PrintRemarks(change),
         ];
 
     /// <summary>Returns the first line of a block, such as <c>~ update KafkaCluster/streaming/orders</c>.</summary>
-    public static string Headline(Change change) => $"{Symbol(change)} {OperationName(change.Operation)} {change.Key}";
+    public static string Headline(Change change) =>
+        $"{StyleOf(change).Symbol} {OperationName(change.Operation)} {change.Key}";
 
     /// <summary>Returns the operation in lowercase, such as <c>create</c>, <c>update</c> or <c>delete</c>.</summary>
     public static string OperationName(ChangeOperation operation) => operation.ToString().ToLowerInvariant();
@@ -76,15 +74,15 @@ public static class PlanPrinter
         return plan.IsEmpty ? outstanding : $"{SummarizeChanges(plan)}; {outstanding}";
     }
 
-    private static IEnumerable<string> Print(OutstandingWork work)
+    private static IEnumerable<PlanLine> Print(OutstandingWork work)
     {
-        yield return $"* outstanding {work.Key}";
+        yield return new PlanLine($"* outstanding {work.Key}", PlanLineKind.Update);
         if (!work.Effects.IsEmpty)
-            yield return "  effects";
+            yield return Remark("effects");
         foreach (var (index, effect) in work.Effects.Index())
-            yield return $"    {index + 1}. {effect.Describe()}";
+            yield return Remark($"  {index + 1}. {effect.Describe()}");
         var state = work.State.ToString().ToLowerInvariant();
-        yield return work.Reason is null ? $"  {state}" : $"  {state}: {work.Message} [{work.Reason}]";
+        yield return Remark(work.Reason is null ? state : $"{state}: {work.Message} [{work.Reason}]");
     }
 
     private static string SummarizeChanges(Plan plan)
@@ -109,41 +107,57 @@ public static class PlanPrinter
             + (restarts > nodes ? $", with up to {restarts} restarts in total" : "");
     }
 
-    private static char Symbol(Change change) =>
+    private static (char Symbol, PlanLineKind Kind) StyleOf(Change change) =>
         change switch
         {
-            { Blocked: not null, IsScheduled: false } => '!',
-            { Operation: ChangeOperation.Create } => '+',
-            { Operation: ChangeOperation.Delete } => '-',
-            _ => '~',
+            { Blocked: not null, IsScheduled: false } => ('!', PlanLineKind.Danger),
+            { Operation: ChangeOperation.Create } => ('+', PlanLineKind.Creation),
+            { Operation: ChangeOperation.Delete } => ('-', PlanLineKind.Danger),
+            _ => ('~', PlanLineKind.Update),
         };
 
-    private static IEnumerable<string> PrintEffects(Change change, ChangeOutline outline)
+    private static PlanLine Remark(string text, PlanLineKind kind = PlanLineKind.Plain) => new("  " + text, kind);
+
+    private static IEnumerable<PlanLine> PrintEffects(Change change, ChangeOutline outline)
     {
         if (!outline.Effects.IsEmpty)
-            yield return change.Blocked is null || change.IsScheduled ? "  effects" : "  effects if it were allowed";
+            yield return Remark(
+                change.Blocked is null || change.IsScheduled ? "effects" : "effects if it were allowed"
+            );
         foreach (var (index, effect) in outline.Effects.Index())
-            yield return $"    {index + 1}. {effect}";
+            yield return Remark($"  {index + 1}. {effect}");
         if (outline.GeneratedObjects is { } counts)
-            yield return $"  generated objects: {counts} (listed with --details)";
+            yield return Remark($"generated objects: {counts} (listed with --details)", PlanLineKind.Detail);
     }
 
-    private static IEnumerable<string> PrintRemarks(Change change)
+    private static IEnumerable<PlanLine> PrintRemarks(Change change)
     {
         foreach (var hazard in change.Hazards)
-            yield return $"risk: {hazard}";
-        if (change.Cause is Cause.FromKubectl { Reason: { } reason })
-            yield return $"requested by a worker, because {reason}";
-        else if (change.Cause is Cause.FromKubectl kubectl)
-            yield return $"{(change.Desired is { IsUnmanaged: false } ? "requested" : "not managed by Git: applied")} by "
-                + $"{(kubectl.Managers.IsEmpty ? "an unknown client" : string.Join(", ", kubectl.Managers))}";
-        if (change.Cause is Cause.FromDrift drift)
-            yield return "drift: changed by "
-                + $"{(drift.Managers.IsEmpty ? "an unknown client" : string.Join(", ", drift.Managers))}";
+            yield return Remark($"risk: {hazard}", PlanLineKind.Danger);
+        if (DescribeCause(change) is { } cause)
+            yield return Remark(cause);
         if (change.Desired is { Location.Length: > 0 } desired)
-            yield return $"from {desired.Location}";
+            yield return Remark($"from {desired.Location}", PlanLineKind.Detail);
         if (change.Blocked is { } blocked)
-            yield return $"{(change.IsScheduled ? "delayed" : "blocked")}: {blocked.Explanation} [{blocked.Code}]";
+        {
+            var (state, kind) = change.IsScheduled ? ("delayed", PlanLineKind.Plain) : ("blocked", PlanLineKind.Danger);
+            yield return Remark($"{state}: {blocked.Explanation} [{blocked.Code}]", kind);
+        }
+    }
+
+    private static string? DescribeCause(Change change)
+    {
+        var origin = change.Desired is { IsUnmanaged: false } ? "requested" : "not managed by Git: applied";
+        return change.Cause switch
+        {
+            Cause.FromKubectl { Reason: { } reason } => $"requested by a worker, because {reason}",
+            Cause.FromKubectl kubectl => $"{origin} by {List(kubectl.Managers)}",
+            Cause.FromDrift drift => $"drift: changed by {List(drift.Managers)}",
+            _ => null,
+        };
+
+        static string List(IReadOnlyList<string> managers) =>
+            managers.Count == 0 ? "an unknown client" : string.Join(", ", managers);
     }
 
     /// <summary>Formats one value of a field, which the caller must have redacted.</summary>

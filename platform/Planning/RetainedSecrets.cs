@@ -1,4 +1,6 @@
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -13,8 +15,26 @@ public static class RetainedSecrets
     /// <summary>Returns the apply that replaces the owner with an annotation, which the next ordinary apply removes.</summary>
     public static KubeObject Retain(KubeObject secret, string owner)
     {
-        var json = AdoptedSecrets.Disown(secret).ToNode();
+        var applied = ManagedFields
+            .Of(secret)
+            .Where(entry => ManagedFields.IsAppliedBy(entry, MetadataKeys.FieldManager))
+            .Select(ManagedFields.OwnedFields)
+            .ToList();
+        var json = secret
+            .ToApplyPatch("metadata", new JsonObject { ["resourceVersion"] = secret.ResourceVersion })
+            .ToNode();
+        json["metadata"]!["labels"] = Applied("metadata", "labels");
+        json["metadata"]!["annotations"] = Applied("metadata", "annotations");
         json["metadata"]!["annotations"]![MetadataKeys.RetainedFor] = owner;
+        json["data"] = Applied("data");
         return KubeObject.Of(secret.Key.Type, json);
+
+        JsonObject Applied(params string[] path) =>
+            new(
+                from entry in secret.At(path)?.EnumerateObject().ToList() ?? []
+                let field = path.Append(entry.Name).Select(name => $"f:{name}").ToArray()
+                where applied.Exists(fields => fields.At(field) is not null)
+                select KeyValuePair.Create(entry.Name, (JsonNode?)entry.Value.GetString())
+            );
     }
 }

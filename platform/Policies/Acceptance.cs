@@ -30,15 +30,7 @@ public sealed record Acceptance(long Serial, string Spec, string Manifest, strin
 
     public static Acceptance None { get; } = new(0, "", "", "");
 
-    /// <summary>Returns the record of a resource. The annotations count only for one of an earlier release.</summary>
-    public static Acceptance Of(KubeObject live) =>
-        IsMissingFrom(live) && live.Annotation(MetadataKeys.DesiredHash) is { } hash
-            ? new Acceptance(0, SpecOf(live, live.Annotation(MetadataKeys.AppliedSpec)), Shorten(hash), "")
-            : Parse(live.Status.Text(StatusField));
-
-    /// <summary>Returns whether an earlier release wrote the status. Each later status has a record.</summary>
-    public static bool IsMissingFrom(KubeObject live) =>
-        live.ObservedGeneration > 0 && live.Status.Text(StatusField) is null;
+    public static Acceptance Of(KubeObject live) => Parse(live.Status.Text(StatusField));
 
     /// <summary>Returns whether the spec that a resource outside Git records may not be the applied one.</summary>
     internal static bool IsContradictedBy(ResourceMetadata metadata, string? record)
@@ -67,12 +59,11 @@ public sealed record Acceptance(long Serial, string Spec, string Manifest, strin
 
     /// <param name="live">The resource after the manifest was applied.</param>
     public Acceptance After(DesiredResource desired, KubeObject live) =>
-        new(
-            Serial,
-            SpecOf(live, desired.IsUnmanaged ? desired.Applied.ToNode()["spec"]?.ToJsonString() : null),
-            Shorten(desired.Hash),
-            ""
-        );
+        After(desired.Hash, desired.IsUnmanaged ? desired.Applied.ToNode()["spec"]?.ToJsonString() : null, live);
+
+    /// <param name="spec">The applied spec of a resource outside Git, as JSON.</param>
+    public Acceptance After(string manifestHash, string? spec, KubeObject live) =>
+        new(Serial, SpecOf(live, spec), Shorten(manifestHash), "");
 
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"{Serial}/{Spec}/{Manifest}/{Next}");

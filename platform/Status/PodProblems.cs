@@ -197,10 +197,10 @@ public static partial class PodProblems
                 $"pod {name} ran out of memory",
                 "raise resources.limits.memory in the spec"
             );
-        if (FullVolumeMessage().Match(exit.Text("message") ?? "") is { Success: true } full)
+        if (VolumeReport.Of(exit) is { IsFull: true } full)
             return new PodProblem(
                 PodFailing,
-                $"pod {name} keeps failing, and its volume {full.Groups["volume"].Value} is full",
+                $"pod {name} keeps failing, and its volume {ToLine(full.Volume)} is full",
                 "commit a larger size for the volume (see 'gitopskafka docs guides/storage.md#expand-volumes')"
             );
         return new PodProblem(
@@ -231,8 +231,4 @@ public static partial class PodProblems
         RegexOptions.ExplicitCapture
     )]
     private static partial Regex UnmetRequirement();
-
-    /// <summary>The termination message that the start script of a Kafka node writes.</summary>
-    [GeneratedRegex("^volume (?<volume>[a-z0-9-]{1,63}) is full", RegexOptions.ExplicitCapture)]
-    private static partial Regex FullVolumeMessage();
 }

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -21,7 +23,7 @@ public sealed record AuditLogFilter(DateTimeOffset? Since, ResourceKey? Resource
     public bool Matches(ChangeSummary change) =>
         MatchesResource(change.History.Resource)
         && MatchesAuthor(change.Cause)
-        && (MatchesField(change.Deltas) || SetsField(change.History.Outcome?.Data))
+        && (MatchesField(change.Deltas) || SetsField(change.History.Requested?.Data))
         && MatchesCommit(change.Cause is { IsHandApplied: false, IsCommitUnknown: false } cause ? cause.Commit : null);
 
     public bool Matches(AuditLogEntry entry) =>
@@ -63,14 +65,13 @@ public sealed record AuditLogFilter(DateTimeOffset? Since, ResourceKey? Resource
     private bool MatchesField(ImmutableArray<FieldDelta> deltas) =>
         Field is null || deltas.Any(delta => delta?.Path?.Contains(Field, StringComparison.OrdinalIgnoreCase) == true);
 
-    /// <summary>The creation of a resource has no changed fields, but it can change an existing topic.</summary>
-    private bool SetsField(PlatformEvent? outcome) =>
-        outcome is PlatformEvent.ChangeApplied applied
-        && applied
-            .Effects.SelectMany(effect => effect.Split(' '))
-            .Any(word =>
-                word.Split('=') is [var key, _, ..] && key.Contains(Field!, StringComparison.OrdinalIgnoreCase)
-            );
+    /// <summary>The creation of a resource has no changed fields, but its settings can change an existing topic.</summary>
+    private bool SetsField(PlatformEvent? request) =>
+        request is PlatformEvent.ChangeRequested { Operation: ChangeOperation.Create } creation
+        && creation.Manifest.At("spec", "config") is { ValueKind: JsonValueKind.Object } config
+        && config
+            .EnumerateObject()
+            .Any(setting => $"spec.config[{setting.Name}]".Contains(Field!, StringComparison.OrdinalIgnoreCase));
 
     private bool MatchesCommit(Commit? commit) => MatchesCommit(commit?.Sha) || MatchesCommit(commit?.Merged?.Sha);
 

@@ -67,7 +67,7 @@ public sealed record ReconcileResult(
         )
         {
             MissingResources = status.MissingCount ?? 0,
-            Final = !handled.IsOpen(),
+            Final = handled.Final != false,
             Unapplied = handled.Unapplied ?? [],
         };
     }

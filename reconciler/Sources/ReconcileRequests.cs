@@ -35,7 +35,7 @@ internal sealed class ReconcileRequests(
         if (request is null || request == handled?.RequestedAt)
         {
             _request = null;
-            var isCountingDown = handled?.IsOpen() == true && passes.LastPlanned is not null;
+            var isCountingDown = handled?.Final == false && passes.LastPlanned is not null;
             return isCountingDown ? Assess(handled!.RequestedAt, handled) : handled;
         }
 

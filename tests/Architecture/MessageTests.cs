@@ -12,7 +12,7 @@ public sealed class MessageTests
     [
         // It breaks any text into lines at its spaces.
         "LineWrapper",
-        // It reads the condition of a pod, in which only the scheduler's message says why the pod is pending.
+        // It reads only the message of the Kubernetes scheduler, which alone says why a pod is pending.
         "PodProblems",
         // It escapes any text.
         "SarifMessage",

@@ -31,6 +31,7 @@ internal sealed record Module(string Name, params string[] Uses)
             [
                 "adapters/Kafka/KafkaEndpointResolver.cs",
                 "adapters/Kafka/OperatorCredentials.cs",
+                "controllers/Migrations/Clusters/",
                 "queries/KafkaState/",
                 "queries/Sla/",
                 "cli/Rebalance/",

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Migrations;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Tests.Integration.Fixtures;
@@ -47,7 +48,7 @@ public abstract class ForeignSecretTests(LivePlatform platform, ITestOutputHelpe
         });
 
     [SkippableFact]
-    public Task CA_key_in_a_Secret_that_an_earlier_release_adopted_survives_the_cluster() =>
+    public Task Secret_that_an_earlier_release_adopted_stops_the_upgrade_until_it_is_handed_over() =>
         RunOnPlatformAsync(async () =>
         {
             var secret = await CreateSecretAsync("heir-cluster-ca", "ca.key", owners: "");
@@ -67,12 +68,20 @@ public abstract class ForeignSecretTests(LivePlatform platform, ITestOutputHelpe
                 "the certificates to be issued",
                 Timeout
             );
-            var inUse = await GetLiveAsync(secret.Key);
+
+            var shared = Assert.Single(await CheckAsync());
+            var command = shared.Remedy.Split("kubectl ")[^1].Replace("'", "").Split(' ');
+            (await Platform.Kubectl.RunAsync("", default, command)).EnsureSuccess();
+
+            Assert.Equal("Secret/streaming/heir-cluster-ca", $"{shared.Resource}");
+            Assert.Empty(await CheckAsync());
+            Assert.Equal($"{secret.At("data", "ca.key")}", $"{(await GetLiveAsync(secret.Key)).At("data", "ca.key")}");
             await RemoveAsync("KafkaCluster", "heir");
 
-            Assert.NotNull(inUse.At("data", "ca.crt"));
-            Assert.Empty(OwnerReference.AllOf(inUse));
-            Assert.Equal($"{secret.At("data")}", $"{(await GetLiveAsync(secret.Key)).At("data")}");
+            async Task<List<UnfinishedOperation>> CheckAsync() =>
+                (await UpgradeCheck.RunAsync(Platform.Api, "streaming", default)).FindAll(found =>
+                    found.Resource.Name.StartsWith("heir", StringComparison.Ordinal)
+                );
         });
 
     private async Task<KubeObject> CreateSecretAsync(string name, string key, string owners)

@@ -28,7 +28,7 @@ internal sealed class CertificateCleanupStep(IKubernetesApi kubernetes) : IClust
         return new ClusterStepResult.Continue(snapshot);
     }
 
-    /// <summary>Deletes the certificates of a StatefulSet, unless their Secret has other owners or other data.</summary>
+    /// <summary>Deletes the certificates of a StatefulSet, unless their Secret has other owners.</summary>
     public async Task DeleteAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
@@ -43,7 +43,6 @@ internal sealed class CertificateCleanupStep(IKubernetesApi kubernetes) : IClust
             && await kubernetes.GetAsync(key, cancellationToken) is { } secret
             && OwnerReference.AllOf(secret).Count() == 1
             && secret.IsOwnedBy(live.Uid)
-            && !new SecretOwnership(run.Cluster, live.Uid).IsAdopted(secret)
             && await kubernetes.DeleteAsync(key, secret.Uid, cancellationToken)
         )
             run.RecordOnce($"delete {key}");

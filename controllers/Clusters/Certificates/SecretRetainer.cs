@@ -11,8 +11,8 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Clusters.Certificates;
 
 /// <summary>
-/// Keeps the garbage collector from deleting the CAs and the <see cref="AdoptedSecrets"/> of one cluster. They have no
-/// owner while the cluster exists, and its teardown decides what becomes of them. Thread-safe. See decision 0008.
+/// Keeps the garbage collector from deleting the CAs of one cluster. They have no owner while the cluster exists, and
+/// its teardown decides what becomes of them. Thread-safe. See decision 0008.
 /// </summary>
 /// <param name="uid">The UID of the live KafkaCluster.</param>
 internal sealed class SecretRetainer(IKubernetesApi kubernetes, KafkaCluster cluster, string uid)
@@ -30,7 +30,7 @@ internal sealed class SecretRetainer(IKubernetesApi kubernetes, KafkaCluster clu
     {
         foreach (var secret in secrets.Values)
         {
-            if (!OwnerReference.AllOf(secret).Any() || !_ownership.MustHaveNoOwner(secret))
+            if (!OwnerReference.AllOf(secret).Any() || !_ownership.IsOwnCa(secret))
                 continue;
             try
             {
@@ -52,7 +52,7 @@ internal sealed class SecretRetainer(IKubernetesApi kubernetes, KafkaCluster clu
     /// <summary>Returns the write without its owner reference if the Secret must not have one.</summary>
     public SecretWrite KeepDisowned(SecretWrite write, KubeObject? live)
     {
-        if (!_ownership.MustHaveNoOwner(live ?? write.Secret))
+        if (!_ownership.IsOwnCa(live ?? write.Secret))
             return write;
         var json = write.Secret.ToNode();
         json["metadata"]!.AsObject().Remove(Owners);
@@ -62,18 +62,14 @@ internal sealed class SecretRetainer(IKubernetesApi kubernetes, KafkaCluster clu
     /// <summary>
     /// Hands the CAs of a cluster whose nodes have terminated to the garbage collector. It deletes them with the last
     /// retained PVC, or else with the cluster, so that an empty cluster with the same name does not trust the old
-    /// certificates. An adopted Secret only loses the data and the metadata of the cluster.
+    /// certificates.
     /// </summary>
     public async Task ReleaseAsync(bool retainsVolumes, CancellationToken cancellationToken)
     {
         var claims = retainsVolumes ? await ListClaimsAsync(cancellationToken) : [];
-        foreach (var key in _ownership.Keys)
+        foreach (var key in _ownership.CaKeys)
         {
-            if (await kubernetes.GetAsync(key, cancellationToken) is not { } secret)
-                continue;
-            if (_ownership.IsAdopted(secret))
-                await kubernetes.ApplyAsync(AdoptedSecrets.Withdraw(secret), ObjectWriter.Options, cancellationToken);
-            if (!_ownership.IsOwnCa(secret))
+            if (await kubernetes.GetAsync(key, cancellationToken) is not { } secret || !_ownership.IsOwnCa(secret))
                 continue;
             var owners =
                 claims.Count > 0

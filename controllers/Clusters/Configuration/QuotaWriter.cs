@@ -106,7 +106,7 @@ internal sealed class QuotaWriter(IKafkaAdminProvider kafka, IKubernetesApi kube
 
     private async Task<KubeObject> RecordAsync(
         KubeObject live,
-        ImmutableDictionary<QuotaEntity, string?> states,
+        ImmutableDictionary<QuotaEntity, string> states,
         CancellationToken cancellationToken
     ) =>
         ViewEquality.AreEqual(ManagedQuotas.Of(live), states)

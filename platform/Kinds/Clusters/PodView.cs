@@ -229,7 +229,7 @@ public sealed record PodView(
             VolumeReport =
                 pod.IsConditionTrue("Ready") || KafkaPodState.HasStarted(pod)
                     ? null
-                    : VolumeReport.Parse(KafkaPodState.LastTerminationOf(pod)?.Text("message")),
+                    : VolumeReport.Of(KafkaPodState.LastTerminationOf(pod)),
             Volumes =
             [
                 .. pod.At("spec", "volumes")

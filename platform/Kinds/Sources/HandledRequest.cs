@@ -19,7 +19,4 @@ public sealed record HandledRequest
 
     [Description("The first 50 resources that are not known to match the commit.")]
     public IReadOnlyList<UnappliedResource>? Unapplied { get; init; }
-
-    /// <summary>Returns whether the result can still change. Earlier releases report only the counts.</summary>
-    public bool IsOpen() => Final == false || PendingChanges > 0;
 }

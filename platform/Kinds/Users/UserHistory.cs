@@ -52,16 +52,8 @@ public sealed record UserHistory
     /// <summary>The UID of the last KafkaUser that found the principal in Kafka before its first write.</summary>
     public string? AdoptedBy { get; init; }
 
-    /// <summary>An earlier release listed a generated password with the fast fingerprint.</summary>
     public bool HasPassword(Password password) =>
-        Passwords.Count > 0
-        && (
-            Passwords.Contains(FingerprintOf(password, Salt, FastIterations), StringComparer.Ordinal)
-            || Passwords.Contains(FingerprintOf(password, Salt), StringComparer.Ordinal)
-        );
-
-    public bool HasProvided(Password password) =>
-        Passwords.Count > 0 && FingerprintsOfProvided(password).Any(Passwords.Contains);
+        Passwords.Count > 0 && Passwords.Contains(FingerprintOf(password, Salt), StringComparer.Ordinal);
 
     /// <summary>Returns whether a password that is not provided may be revoked although it is not listed.</summary>
     public bool MayOmit(Password password) =>
@@ -110,7 +102,7 @@ public sealed record UserHistory
 
     /// <summary>Lists the last provided password if it is another one.</summary>
     public UserHistory WithProvided(Password password) =>
-        LastProvided is { } last && !FingerprintsOfProvided(password).Contains(last, StringComparer.Ordinal)
+        LastProvided is { } last && last != FingerprintOf(password, Salt)
             ? this with
             {
                 Passwords = [.. Passwords.Union([last], StringComparer.Ordinal)],
@@ -129,10 +121,6 @@ public sealed record UserHistory
         {
             NextRevision = PasswordRevisions.Newest(PasswordRevisions.Next(revision), NextRevision),
         };
-
-    /// <summary>Earlier releases chose the count differently. The slow ones are computed only if they are needed.</summary>
-    private IEnumerable<string> FingerprintsOfProvided(Password password) =>
-        new[] { FastIterations, ScramIterations, SlowIterations }.Select(count => FingerprintOf(password, Salt, count));
 
     private string GetOrCreateSalt() =>
         Salt.Length > 0 ? Salt : RandomNumberGenerator.GetHexString(2 * FingerprintBytes);

@@ -123,7 +123,7 @@ internal static class UserPlanning
     {
         var rotation = user.Spec.Authentication is null ? null : PendingRotationRequest(difference, user);
         var isRotating = rotation is not null;
-        // An earlier release recorded no revision, and kept any count that it found.
+        // Until the status records a revision, an odd count may be the choice of another owner.
         var hasRevision = difference.Live?.Status.PasswordRevision is not null;
         if (policy.KeepsUndeclared && !(hasRevision && HasNewerPassword(difference, user.Spec.Authentication, view)))
             user = WithIterationsOf(view, user);

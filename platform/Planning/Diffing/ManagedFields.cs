@@ -5,7 +5,7 @@ using GitOpsKafka.Platform.Objects;
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
 /// <summary>Reads <c>metadata.managedFields</c>. Thread-safe.</summary>
-internal static class ManagedFields
+public static class ManagedFields
 {
     /// <summary>Returns the entries. Use <see cref="WithTimes"/> to read their times.</summary>
     public static JsonElement.ArrayEnumerator Of(KubeObject live) =>
@@ -39,7 +39,7 @@ internal static class ManagedFields
         owned.ValueKind == JsonValueKind.Object && owned.TryGetProperty("."u8, out _);
 
     /// <summary>Parses a list key such as <c>k:{"name":"kafka"}</c>.</summary>
-    public static (JsonElement ParseKey, ImmutableArray<MergeKey> Keys) ParseKey(string name)
+    internal static (JsonElement ParseKey, ImmutableArray<MergeKey> Keys) ParseKey(string name)
     {
         var key = JsonElement.Parse(name.AsSpan(2));
         return (key, [.. key.EnumerateObject().Select(property => new MergeKey(property.Name))]);

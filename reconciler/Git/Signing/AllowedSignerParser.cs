@@ -16,7 +16,7 @@ internal static partial class AllowedSignerParser
     /// <exception cref="FormatException">The line is invalid.</exception>
     public static AllowedSigner Parse(string line)
     {
-        // ssh-keygen requires a principal. A bare public key is accepted too, as in earlier releases.
+        // ssh-keygen requires a principal. A bare public key is accepted too.
         if (TryReadKey(line) is { } bare)
             return new AllowedSigner("*", bare);
         var start = Principals().Match(line);

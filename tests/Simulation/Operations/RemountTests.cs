@@ -44,7 +44,7 @@ public sealed class RemountTests
     {
         var nodes = cluster.Platform.Environment.Nodes;
         var failed = names.Select(name => cluster.Pod(name)!).ToDictionary(pod => pod.Uid);
-        nodes.StartOnly(pod => !failed.ContainsKey(pod.Uid), "volume data-0 has failed\n");
+        nodes.StartOnly(pod => !failed.ContainsKey(pod.Uid), """{"volume":"data-0","isFull":false}""");
         foreach (var pod in failed.Values)
             nodes.Restart(pod.Key);
         await cluster.WaitUntilAsync(() => !cluster.UidsOf(ResourceType.Pods).Any(failed.ContainsKey), minutes: 8);

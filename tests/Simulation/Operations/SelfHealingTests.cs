@@ -183,7 +183,7 @@ public sealed class SelfHealingTests
             var (nodes, crashed) = (cluster.Platform.Environment.Nodes, cluster.Pod("brokers-1")!);
             var pvc = cluster.Find(ResourceType.PersistentVolumeClaims, "data-0-orders-brokers-1")!;
             await new LocalDisks(cluster, label).BindAsync(pvc, "node-1");
-            nodes.StartOnly(_ => DeletedPvcs(cluster).Length > 0, "volume data-0 has failed\n");
+            nodes.StartOnly(_ => DeletedPvcs(cluster).Length > 0, """{"volume":"data-0","isFull":false}""");
             nodes.Restart(crashed.Key);
 
             await cluster.WaitUntilAsync(() => DeletedPvcs(cluster).Length > 0, minutes: 7);

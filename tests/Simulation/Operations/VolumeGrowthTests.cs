@@ -41,7 +41,10 @@ public sealed class VolumeGrowthTests
         OperatedCluster.Run(Spec(null), async cluster =>
         {
             var (nodes, crashed) = (cluster.Platform.Environment.Nodes, cluster.Pod("brokers-1")!);
-            nodes.StartOnly(pod => pod.Uid != crashed.Uid && CapacityOf(cluster) > 10 * GiB, "volume data-0 is full\n");
+            nodes.StartOnly(
+                pod => pod.Uid != crashed.Uid && CapacityOf(cluster) > 10 * GiB,
+                """{"volume":"data-0","isFull":true}"""
+            );
             nodes.Restart(crashed.Key);
             await cluster.WaitAsync(minutes: 1);
 
@@ -59,7 +62,7 @@ public sealed class VolumeGrowthTests
         {
             var (nodes, crashed) = (cluster.Platform.Environment.Nodes, cluster.Pod("brokers-1")!);
             await cluster.AnnotateAsync(RollingRestartHold.Annotation, crashed.Key.Name);
-            nodes.StartOnly(pod => pod.Uid != crashed.Uid, "volume data-0 is full\n");
+            nodes.StartOnly(pod => pod.Uid != crashed.Uid, """{"volume":"data-0","isFull":true}""");
             nodes.Restart(crashed.Key);
 
             await cluster.WaitAsync(minutes: 3);

@@ -17,7 +17,7 @@ public sealed class WaitingRepairTests
             var (nodes, failed) = (cluster.Platform.Environment.Nodes, cluster.Pod("brokers-1")!);
             var pvcs = cluster.UidsOf(ResourceType.PersistentVolumeClaims);
             await cluster.AnnotateAsync(MetadataKeys.Paused, "true");
-            nodes.StartOnly(pod => pod.Uid != failed.Uid, "volume data-0 has failed\n");
+            nodes.StartOnly(pod => pod.Uid != failed.Uid, """{"volume":"data-0","isFull":false}""");
             nodes.Restart(failed.Key);
 
             await cluster.WaitAsync(minutes: 4);

@@ -95,12 +95,15 @@ public sealed class AuditCommandTests : AuditTestBase
         );
 
     [Fact]
-    public async Task Field_filter_finds_a_setting_that_only_the_outcome_names()
+    public async Task Field_filter_finds_a_setting_of_a_created_resource()
     {
-        Publish(
-            "worker-2",
-            (80, new PlatformEvent.ChangeApplied(OpenChangeId, Cluster, ["set segment.ms=5"], 1, false))
-        );
+        var creation = SampleEvents.Requested("c0ffee00", SampleEvents.Topic("carts")) with
+        {
+            Operation = ChangeOperation.Create,
+            Deltas = [],
+            Manifest = SampleEvents.Json("""{"spec":{"config":{"segment.ms":5}}}"""),
+        };
+        Publish("reconciler-2", (80, creation));
 
         var listed = await Harness.RunAsync("audit", "list", "--field", "segment.ms");
 

@@ -5,6 +5,7 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
@@ -114,12 +115,12 @@ public sealed class UpgradeTests
                 $"{change.Operation} {change.Key}"
             );
             Assert.Null(change.Blocked);
-            Assert.All(change.Effects, effect =>
-                Assert.True(
-                    effect is ClusterEffect.RestartNodes or Effect.ApplyObject { Exists: true },
+            Assert.All(change.Effects, effect => Assert.True(
+                    effect is ClusterEffect.RestartNodes or Effect.ApplyObject { Exists: true }
+                        // That release did not record which limits Kafka had confirmed.
+                        || (name == "71dfeb77" && effect is SetClientQuota),
                     effect.Describe()
-                )
-            );
+                ));
         });
         var restarts = changes.SelectMany(change => change.Effects).OfType<ClusterEffect.RestartNodes>();
         var nodes = objects[ResourceType.Pods]

@@ -27,9 +27,6 @@ public sealed record CertificatePlan(
     /// </summary>
     public string? WaitingFor { get; init; }
 
-    /// <summary>Whether there is nothing to do and nothing to wait for.</summary>
-    public bool IsSettled => Step is null && NodesToReload.IsEmpty && Problems.IsEmpty && NodesToRestart.IsEmpty;
-
     public static CertificatePlan Next(DesiredCertificates desired, CertificateState state, DateTimeOffset now)
     {
         var nodesToReload = state.NodesToReload(desired);

@@ -53,8 +53,8 @@ internal static class LeafPlanning
         !NodeTrust.IsCurrent(leaves.ClusterTrust, state.Cluster) || leaves.ClientsTrust != state.Clients.TrustPem;
 
     /// <summary>
-    /// A running node rejects a keystore with another subject, and earlier releases named the certificates of a pool
-    /// after its pods.
+    /// A running node rejects a keystore with another subject, and the certificates of a pool are named after its pods
+    /// if they were issued without <c>internalTls</c>.
     /// </summary>
     private static NodeNames KeepSubject(NodeNames node, LiveLeafCertificates leaves) =>
         node is { CommonName: not null, NeedsCommonName: false } && leaves.Pods.TryGetValue(node.Pod, out var leaf)

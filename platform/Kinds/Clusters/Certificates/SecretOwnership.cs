@@ -16,10 +16,6 @@ public sealed class SecretOwnership(KafkaCluster cluster, string uid)
 
     private readonly ClusterIdentity _identity = new(cluster, uid);
 
-    /// <summary>The Secrets that the cluster generates with any TLS configuration.</summary>
-    public IEnumerable<ObjectKey> Keys =>
-        KeysOf(_identity.Roles.Select(role => role.Name).Append(CertificateSecrets.OperatorGroupName(_identity.Name)));
-
     /// <summary>The Secrets with the CAs and their keys, which cannot be generated again.</summary>
     public IEnumerable<ObjectKey> CaKeys => KeysOf([]);
 
@@ -31,35 +27,23 @@ public sealed class SecretOwnership(KafkaCluster cluster, string uid)
             .Where(secret => ForeignObjects.IsForeign(secret, Expected(secret.Key)))
             .FirstOrDefault(secret => !Kinds.Any(kind => IsProvidedCa(secret, kind, desired, secrets)));
 
-    /// <summary>Returns whether an earlier release added the cluster's data to a foreign Secret.</summary>
-    public bool IsAdopted(KubeObject secret) =>
-        AdoptedSecrets.HasForeignData(secret)
-        && Keys.Contains(secret.Key)
-        && !ForeignObjects.IsForeign(secret, Expected(secret.Key))
-        && !HasOnlyGeneratedCa(_identity.Name, secret);
-
-    /// <summary>Returns whether a Secret has a CA of the cluster, and neither data nor an owner of another tool.</summary>
+    /// <summary>
+    /// Returns whether a Secret has a CA of the cluster, and no owner of another tool. Such a Secret must have no owner
+    /// while the cluster exists, because a foreground deletion removes the dependents before the worker can retain them.
+    /// </summary>
     public bool IsOwnCa(KubeObject secret) =>
         CaKeys.Contains(secret.Key)
         && secret.Label(MetadataKeys.Cluster) == _identity.Name
-        && !IsAdopted(secret)
         && OwnerReference
             .AllOf(secret)
             .All(owner => owner.Uid == uid || owner.IsOfType(ResourceType.PersistentVolumeClaims));
-
-    /// <summary>
-    /// Returns whether the cluster's owner reference would make Kubernetes delete foreign data or a CA. A foreground
-    /// deletion removes the dependents of a cluster before the worker can retain them.
-    /// </summary>
-    public bool MustHaveNoOwner(KubeObject secret) =>
-        IsOwnCa(secret) || (IsAdopted(secret) && OwnerReference.AllOf(secret).All(owner => owner.IsResource));
 
     /// <summary>Returns an empty Secret with the labels and the owner of a generated one.</summary>
     public KubeObject Expected(ObjectKey key) =>
         Rendered.Object(key.Type, new V1Secret { Metadata = _identity.Metadata(key.Name, role: null) });
 
     /// <summary>Recognizes a restored CA Secret by the subject of its certificates.</summary>
-    internal static bool HasOnlyGeneratedCa(string clusterName, KubeObject secret) =>
+    public static bool HasOnlyGeneratedCa(string clusterName, KubeObject secret) =>
         secret.Key.Type == ResourceType.Secrets
         && Kinds.Any(kind =>
             (

@@ -31,7 +31,8 @@ public sealed record GrowingVolume(NodeObjects Node, Volume Volume, string Name,
 
     /// <summary>Whether the node has crashed after it found this volume full.</summary>
     public bool HasStoppedNode =>
-        Node.Pod is { IsTerminating: false, VolumeReport: { IsFull: true } report } && report.Volume == Volume.Id;
+        Node.Pod is { IsTerminating: false, VolumeReport: { IsFull: true } report }
+        && NodeRoleView.VolumeIdOf(report.Volume) == Volume.Id;
 
     public static ImmutableArray<GrowingVolume> Of(KafkaCluster cluster, ObservedState observed)
     {

@@ -20,21 +20,20 @@ public static class ManagedQuotas
     public const string Pending = "pending";
 
     /// <summary>
-    /// Returns the state of each recorded entity, which is null if an earlier release has recorded it. A value that was
-    /// edited and is unreadable records none. A cluster cannot declare the quota of a named user, so such an entry is
-    /// not from a worker, and must not remove that quota.
+    /// Returns the state of each recorded entity. A value that was edited and is unreadable records none. A cluster
+    /// cannot declare the quota of a named user, so such an entry is not from a worker, and must not remove that quota.
     /// </summary>
-    public static ImmutableDictionary<QuotaEntity, string?> Of(KubeObject? live) =>
+    public static ImmutableDictionary<QuotaEntity, string> Of(KubeObject? live) =>
         (AnnotationJson.TryRead<Entry[]>(live?.Annotation(Annotation)) ?? [])
             .Where(entry => entry is { User: null or ClientQuota.Default } or { ClientId: not null })
             .DistinctBy(entry => entry.ToEntity())
-            .ToImmutableDictionary(entry => entry.ToEntity(), entry => entry.State);
+            .ToImmutableDictionary(entry => entry.ToEntity(), entry => entry.State ?? Pending);
 
     /// <summary>Returns the state of an entity whose limits Kafka has confirmed.</summary>
     public static string StateOf(QuotaLimits limits) => TextHash.Of(limits.ToString())[..16];
 
     /// <summary>Returns the metadata that records the entities, which has no annotation if there are none.</summary>
-    public static JsonObject ToMetadata(IReadOnlyDictionary<QuotaEntity, string?> states) =>
+    public static JsonObject ToMetadata(IReadOnlyDictionary<QuotaEntity, string> states) =>
         states.Count == 0 ? [] : new JsonObject { ["annotations"] = new JsonObject { [Annotation] = ToText(states) } };
 
     /// <summary>Returns the resource with the record that it has once its quotas are set; empty without any.</summary>
@@ -42,7 +41,7 @@ public static class ManagedQuotas
     {
         var states = QuotaPlanning
             .LimitsOf(cluster.Quotas)
-            .ToDictionary(quota => quota.Key, string? (quota) => StateOf(quota.Value));
+            .ToDictionary(quota => quota.Key, quota => StateOf(quota.Value));
         if (live is null || states.Count == 0)
             return [];
         var json = live.ToNode();
@@ -50,7 +49,7 @@ public static class ManagedQuotas
         return [KubeObject.Of(live.Key.Type, json)];
     }
 
-    private static string ToText(IReadOnlyDictionary<QuotaEntity, string?> states)
+    private static string ToText(IReadOnlyDictionary<QuotaEntity, string> states)
     {
         var entries =
             from state in states

@@ -22,14 +22,13 @@ public static class QuotaPlanning
     )
     {
         var view = observed.ViewsOf<QuotasView>().GetValueOrDefault(cluster.Key);
-        var previous = difference.Previous is { } old ? MonitoredClusters.TryRead(old) as IClusterWithQuotas : null;
         var isSameCluster = view?.ClusterId == difference.Live?.Status.ClusterId;
-        return Compare(cluster, previous ?? cluster, difference.Live, isSameCluster ? view : null);
+        return Compare(cluster, difference.Live, isSameCluster ? view : null);
     }
 
     /// <summary>Returns the writes that the live spec needs and that Kafka has not confirmed.</summary>
     internal static List<SetClientQuota> FindUnconfirmed(IClusterWithQuotas cluster, KubeObject live) =>
-        Compare(cluster, cluster, live, view: null);
+        Compare(cluster, live, view: null);
 
     internal static Dictionary<QuotaEntity, QuotaLimits> LimitsOf(IReadOnlyList<ClientQuota>? quotas) =>
         (quotas ?? [])
@@ -37,14 +36,9 @@ public static class QuotaPlanning
             .DistinctBy(quota => quota.ToEntity())
             .ToDictionary(quota => quota.ToEntity(), quota => quota.ToLimits());
 
-    private static List<SetClientQuota> Compare(
-        IClusterWithQuotas cluster,
-        IClusterWithQuotas previous,
-        KubeObject? live,
-        QuotasView? view
-    )
+    private static List<SetClientQuota> Compare(IClusterWithQuotas cluster, KubeObject? live, QuotasView? view)
     {
-        var (desired, before, states) = (LimitsOf(cluster.Quotas), LimitsOf(previous.Quotas), ManagedQuotas.Of(live));
+        var (desired, states) = (LimitsOf(cluster.Quotas), ManagedQuotas.Of(live));
         var effects = new List<SetClientQuota>();
         foreach (var entity in desired.Keys.Union(states.Keys).OrderBy(key => key.Describe(), StringComparer.Ordinal))
         {
@@ -52,10 +46,7 @@ public static class QuotaPlanning
             var effect = new SetClientQuota(entity, limits, view?.LimitsOf(entity));
             if (!states.TryGetValue(entity, out var state))
                 effects.Add(effect with { IsAdoption = effect.Actual == limits });
-            // Earlier releases recorded no state, and kept the limits of the live spec in Kafka.
-            else if (
-                state is null ? before.GetValueOrDefault(entity) != limits : state != ManagedQuotas.StateOf(limits)
-            )
+            else if (state != ManagedQuotas.StateOf(limits))
                 effects.Add(effect);
             else if (effect.IsKnownToDiffer)
                 effects.Add(effect with { IsDrift = true });

@@ -92,8 +92,8 @@ internal static class Principals
     }
 
     /// <summary>
-    /// Earlier releases named the certificates of a pool after its pods. Such brokers must remain nodes when
-    /// authorization is turned on, and each node reads this rule in the same restart as the authorizer.
+    /// The certificates of a pool keep the names of its pods if they were issued without <c>internalTls</c>. Such brokers
+    /// must be nodes when authorization is turned on, and each node reads this rule in the same restart as the authorizer.
     /// </summary>
     private static string PoolMappingRule(ClusterIdentity identity) =>
         identity.Cluster.Spec.Authorization is not null && identity.BrokerRoles.Any(role => role.Pool is not null)

@@ -81,7 +81,9 @@ internal static class StartScript
     private const string ReportFullVolume = $$"""
         for volume in {{NodeRoleView.DataPath}}/*; do
           free=$(df -Pk "$volume" | { read -r _; read -r _ _ _ available _; echo "$available"; })
-          if [ "$free" -lt 16384 ]; then echo "volume ${volume##*/} is full" > /dev/termination-log; fi
+          if [ "$free" -lt 16384 ]; then
+            printf '{"volume":"%s","isFull":true}' "${volume##*/}" > /dev/termination-log
+          fi
         done 2> /dev/null || true
 
         """;

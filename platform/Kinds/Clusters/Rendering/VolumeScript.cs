@@ -11,12 +11,12 @@ internal static class VolumeScript
     public const string Text =
         ReportFailedVolume + Helpers + MoveFolder + MoveMetadataLog + FindNewPartitions + ChooseDirectories;
 
-    /// <summary>Leaves a <see cref="VolumeReport"/> for the errors of a failed disk, and not for others.</summary>
+    /// <summary>Leaves a <see cref="Platform.Status.VolumeReport"/> for the errors of a failed disk, and not for others.</summary>
     private const string ReportFailedVolume = """
         for volume in /var/lib/kafka/data-*; do
           case $(LC_ALL=C touch "$volume/.writable" 2>&1) in
             *"Input/output error"* | *"I/O error"* | *"Read-only file system"*)
-              echo "volume ${volume##*/} has failed" > /dev/termination-log ;;
+              printf '{"volume":"%s","isFull":false}' "${volume##*/}" > /dev/termination-log ;;
           esac
         done || true
 

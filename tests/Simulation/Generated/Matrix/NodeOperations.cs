@@ -134,7 +134,7 @@ internal static class NodeOperations
     private static void FailMount(OperatedCluster cluster)
     {
         var (nodes, failed) = (cluster.Platform.Environment.Nodes, cluster.Pod("brokers-1")!);
-        nodes.StartOnly(pod => pod.Uid != failed.Uid, "volume data-0 has failed\n");
+        nodes.StartOnly(pod => pod.Uid != failed.Uid, """{"volume":"data-0","isFull":false}""");
         nodes.Restart(failed.Key);
     }
 

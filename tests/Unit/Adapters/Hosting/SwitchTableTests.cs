@@ -56,7 +56,7 @@ public sealed class SwitchTableTests
         Assert.Contains(
             new GitSourceOptionsValidator()
                 .Validate(null, new GitSourceOptions())
-                .Failures!.Select(ReconcilerSwitches.Table.WithRemedy),
+                .Failures!.Select(failure => ReconcilerSwitches.Table.WithRemedy(typeof(GitSourceOptions), failure)),
             failure => failure.EndsWith("is required. Set --repository or Git__Url.", StringComparison.Ordinal)
         );
 

@@ -122,7 +122,7 @@ internal sealed class InstallClusterFake : KubernetesApiStub, IKubernetesDiagnos
         var items = Objects.Values.Where(live =>
             live.Key.Type == type
             && (@namespace is null || live.Key.Namespace == @namespace)
-            && labels.All(label => live.Label(label[0]) == label[1])
+            && labels.All(label => live.Label(label[0]) is { } value && (label.Length == 1 || value == label[1]))
         );
         return Task.FromResult(new ObjectList([.. items], "1"));
     }

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Support.Workers;
@@ -53,29 +52,6 @@ public sealed class NameConflictTests
         await _api.ApplyAsync(Secret(null, null, ca.CertificatesPem), Theirs, default);
 
         Assert.Equal(isForeign, await IsRejectedAsync(_api, Secret("orders", Orders, "ours")));
-    }
-
-    [Fact]
-    public async Task Adopted_Secret_stays_writable_except_for_the_values_of_its_other_owner()
-    {
-        await _api.ApplyAsync(Secret(null, Strimzi, "theirs"), Theirs, default);
-        await _api.ApplyAsync(Secret("orders", Orders, "theirs"), Ours, default);
-
-        Assert.False(await IsRejectedAsync(_api, Secret("orders", Orders, "ours", "next.crt")));
-        Assert.True(await IsRejectedAsync(_api, Secret("orders", Orders, "ours")));
-    }
-
-    [Fact]
-    public async Task Disowning_an_adopted_Secret_keeps_its_data()
-    {
-        await _api.ApplyAsync(Secret(null, null, "theirs", "ca.key"), Theirs, default);
-        var adopted = await _api.ApplyAsync(Secret("orders", Orders, "ours"), Ours, default);
-
-        var disowned = await _api.ApplyAsync(AdoptedSecrets.Disown(adopted), Ours, default);
-
-        Assert.Empty(OwnerReference.AllOf(disowned));
-        Assert.Equal($"{adopted.At("data")}", $"{disowned.At("data")}");
-        Assert.False(await IsRejectedAsync(_api, Secret("orders", Orders, "renewed")));
     }
 
     [Fact]

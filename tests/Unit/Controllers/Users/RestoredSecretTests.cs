@@ -54,23 +54,20 @@ public sealed class RestoredSecretTests
             Assert.True(await _fixture.WorksAsync(new Login("checkout", "second"), "payments"));
         });
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void Graceful_rotation_of_an_earlier_release_is_reported_and_not_undone(bool isInGracePeriod) =>
+    [Fact]
+    public void Graceful_rotation_of_an_earlier_release_is_reported_and_not_undone() =>
         _fixture.Run(User(Scram), async () =>
         {
             var leaked = await Users.GetPasswordAsync();
             await RemoveRevisionAsync();
             await Users.Kafka.SetPasswordAsync("checkout_alt", new Password("second"), 4096, default);
-            if (!isInGracePeriod)
-                await Users.Kafka.RemovePasswordAsync("checkout", default);
+            await Users.Kafka.RemovePasswordAsync("checkout", default);
 
             var outcome = await Users.ApplyAsync(_fixture.Desired, operation: ChangeOperation.Restore);
 
             OutcomeAssert.Rejected("PasswordOutdated", outcome);
             Assert.True(Users.Accepts("checkout_alt", "second"));
-            Assert.Equal(isInGracePeriod, Users.Accepts(leaked));
+            Assert.False(Users.Accepts(leaked));
 
             await _fixture.RotateAsync("2027-01");
             await _fixture.EndGracePeriodAsync();

@@ -422,10 +422,8 @@ public sealed class RevokedCredentialTests
 
         Assert.Equal([Fingerprint(expectedIterations)], history.Passwords);
         Assert.True(history.HasPassword(chosen));
-        Assert.True((history with { Passwords = [Fingerprint(1)] }).HasPassword(chosen));
-        Assert.True((history with { Passwords = [Fingerprint(210_000)] }).HasProvided(chosen));
-        var recreated = history with { Passwords = [], LastProvided = Fingerprint(210_000) };
-        Assert.False(recreated.WithProvided(chosen).HasProvided(chosen));
+        var recreated = history with { Passwords = [], LastProvided = Fingerprint(expectedIterations) };
+        Assert.False(recreated.WithProvided(chosen).HasPassword(chosen));
 
         string Fingerprint(int iterations) =>
             Convert.ToHexStringLower(

@@ -55,7 +55,7 @@ public sealed class PoolCertificateTests
         );
 
     [Fact]
-    public void Running_broker_keeps_the_subject_of_an_earlier_release_through_a_renewal()
+    public void Running_broker_keeps_its_subject_from_before_internal_TLS_through_a_renewal()
     {
         Issue(node => node with { CommonName = null });
         var earlier = Leaf;

@@ -8,13 +8,11 @@ public sealed class AuditLogProjectionTests
     [Fact]
     public void Requested_change_is_open_until_its_outcome()
     {
-        var started = Project(
-            Requested("c1"),
-            new PlatformEvent.ChangeStarted("c1", SampleEvents.Topic("orders"), "worker-0", 1)
-        );
-        var applied = started.With(
-            Seal(new PlatformEvent.ChangeApplied("c1", SampleEvents.Topic("orders"), [], 5, false))
-        );
+        var start = new PlatformEvent.ChangeStarted("c1", SampleEvents.Topic("orders"), "worker-0", 1);
+        var outcome = new PlatformEvent.ChangeApplied("c1", SampleEvents.Topic("orders"), [], 5, false);
+
+        var started = Project(Requested("c1"), start);
+        var applied = Project(Requested("c1"), start, outcome);
 
         Assert.Equal("c1", Assert.Single(started.Open).ChangeId);
         Assert.Single(started.Changes["c1"].Started);
@@ -78,10 +76,10 @@ public sealed class AuditLogProjectionTests
     [InlineData(60, true)]
     public void Request_behind_the_outcome_reopens_the_change_only_if_it_is_newer(int seconds, bool isOpen)
     {
-        var applied = Project(new PlatformEvent.ChangeApplied("c1", SampleEvents.Topic("orders"), [], 5, false));
+        var applied = Seal(new PlatformEvent.ChangeApplied("c1", SampleEvents.Topic("orders"), [], 5, false));
         var request = Seal(Requested("c1")) with { Time = SampleEvents.Noon.AddSeconds(seconds) };
 
-        var change = applied.With(request).Changes["c1"];
+        var change = AuditLogProjection.Of([applied, request]).Changes["c1"];
 
         Assert.Same(request, change.Requested);
         Assert.Equal(isOpen, change.IsOpen);
@@ -90,21 +88,27 @@ public sealed class AuditLogProjectionTests
     [Fact]
     public void Retried_change_ends_when_another_change_of_the_resource_replaces_it()
     {
-        var failed = Project(
-            Requested("c1"),
-            new PlatformEvent.ChangeFailed("c1", SampleEvents.Topic("orders"), "KafkaUnreachable", "No.", true, 1)
+        var failure = new PlatformEvent.ChangeFailed(
+            "c1",
+            SampleEvents.Topic("orders"),
+            "KafkaUnreachable",
+            "No.",
+            true,
+            1
         );
 
         Assert.Equal(
             "c1",
             Assert
-                .Single(failed.With(Seal(SampleEvents.Requested("c2", SampleEvents.Topic("payments")))).Open, change =>
+                .Single(FailedAnd(SampleEvents.Requested("c2", SampleEvents.Topic("payments"))).Open, change =>
                     change.Resource.Name == "orders"
                 )
                 .ChangeId
         );
-        Assert.Equal("c2", Assert.Single(failed.With(Seal(Requested("c2"))).Open).ChangeId);
-        Assert.Equal("c1", Assert.Single(failed.With(Seal(Requested("c1"))).Open).ChangeId);
+        Assert.Equal("c2", Assert.Single(FailedAnd(Requested("c2")).Open).ChangeId);
+        Assert.Equal("c1", Assert.Single(FailedAnd(Requested("c1")).Open).ChangeId);
+
+        AuditLogProjection FailedAnd(PlatformEvent next) => Project(Requested("c1"), failure, next);
     }
 
     [Fact]

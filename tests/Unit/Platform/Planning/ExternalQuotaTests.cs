@@ -26,7 +26,7 @@ public sealed class ExternalQuotaTests
     }
 
     [Fact]
-    public void Record_of_an_earlier_release_needs_no_change_until_Kafka_differs()
+    public void Entry_without_a_state_is_set_again_unless_the_source_is_paused()
     {
         var world = new ExternalWorld(Quotas);
         world.World.Edit(
@@ -35,8 +35,10 @@ public sealed class ExternalQuotaTests
                 json["metadata"]!["annotations"]![ManagedQuotas.Annotation] = """[{"user":"shop-a","clientId":"etl"}]"""
         );
 
-        Assert.Empty(Plan(world, actual: 1024));
-        Assert.Equal(ChangeOperation.Restore, Assert.Single(Plan(world, actual: 4096)).Operation);
+        var change = Assert.Single(Plan(world, actual: 1024));
+
+        Assert.Equal(1024, Assert.Single(change.Effects.OfType<SetClientQuota>()).Limits.ProducerByteRate);
+        Assert.Null(change.Blocked);
         Assert.Equal("Paused", Assert.Single(Plan(world, actual: 4096, isPaused: true)).Blocked?.Code);
     }
 

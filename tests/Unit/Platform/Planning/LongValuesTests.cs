@@ -30,6 +30,6 @@ public sealed class LongValuesTests
     {
         var (first, second) = (JsonSerializer.SerializeToElement(before), JsonSerializer.SerializeToElement(after));
         var change = new World().PlanOf(World.Cluster()) with { Deltas = [new FieldDelta(path, first, second)] };
-        return PlanPrinter.Print(change).ElementAt(1);
+        return change.ToLines().ElementAt(1);
     }
 }

@@ -30,7 +30,7 @@ public sealed class PlanPrinterTests
                 "    2. update StatefulSet/streaming/orders-brokers: spec.replicas",
                 "  drift: changed by kubectl-edit",
             ],
-            PlanPrinter.Print(world.Plan())
+            world.Plan().ToLines()
         );
     }
 
@@ -51,7 +51,7 @@ public sealed class PlanPrinterTests
     {
         var plan = new World().Plan();
 
-        Assert.Empty(PlanPrinter.Print(plan));
+        Assert.Empty(plan.ToLines());
         Assert.Equal("no changes: the live state matches the desired state", PlanPrinter.Summary(plan));
     }
 

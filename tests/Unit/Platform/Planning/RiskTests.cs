@@ -231,7 +231,7 @@ public sealed class RiskTests
             after.Key.Kind
         );
 
-        Assert.Equal(expected, PlanPrinter.Print(change).Select(line => line.Trim()).Where(IsRisk));
+        Assert.Equal(expected, change.ToLines().Select(line => line.Trim()).Where(IsRisk));
         Assert.Equal(expected, Reviews.Submit(review, world.Observed).Warnings().Where(IsRisk));
     }
 
@@ -365,12 +365,14 @@ public sealed class RiskTests
     }
 
     [Fact]
-    public void Event_keeps_a_risk_that_earlier_releases_can_read()
+    public void Event_has_the_most_severe_risk_and_a_stored_list_takes_precedence()
     {
         var data = EffectData.Of(new UserEffect.TakePassword("checkout"));
 
-        Assert.Equal(RiskClass.Safe, data.Risk);
-        Assert.Equal([RiskClass.AccessLoss], data.AllRisks().ToArray());
+        var stored = data with { Risk = RiskClass.Safe, Risks = [RiskClass.AccessLoss] };
+
+        Assert.Equal((RiskClass.AccessLoss, null), (data.Risk, data.Risks));
+        Assert.All([data, stored], effect => Assert.Equal([RiskClass.AccessLoss], effect.AllRisks().ToArray()));
     }
 
     /// <summary>Only a plan knows the pods that restart.</summary>

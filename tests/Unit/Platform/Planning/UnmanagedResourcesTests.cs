@@ -67,7 +67,7 @@ public sealed class UnmanagedResourcesTests
             ],
             change.Deltas.Select(delta => delta.ToString())
         );
-        Assert.Contains("3 → 4", string.Join('\n', PlanPrinter.Print(change)), StringComparison.Ordinal);
+        Assert.Contains("3 → 4", string.Join('\n', change.ToLines()), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -32,7 +32,7 @@ public sealed class StartScriptTests
     }
 
     [Theory]
-    [InlineData("echo header; echo /dev/sdb 1048576 1048000 576 100% /data", "volume data-0 is full\n")]
+    [InlineData("echo header; echo /dev/sdb 1048576 1048000 576 100% /data", """{"volume":"data-0","isFull":true}""")]
     [InlineData("echo header; echo /dev/sdb 1048576 48576 1000000 5% /data", "")]
     [InlineData("exit 1", "")]
     public async Task Full_volume_is_named_in_the_termination_message_and_the_node_starts(string df, string message)

@@ -19,7 +19,8 @@ public sealed class PodProblemsTests
         "pod orders-0 ran out of memory"
     )]
     [InlineData(
-        Backoff + """, "lastState": {"terminated": {"reason": "Error", "message": "volume data-0 is full\n"}}""",
+        Backoff
+            + """, "lastState": {"terminated": {"reason": "Error", "message": "{\"volume\":\"data-0\",\"isFull\":true}"}}""",
         "pod orders-0 keeps failing, and its volume data-0 is full"
     )]
     [InlineData(

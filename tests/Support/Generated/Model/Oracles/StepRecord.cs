@@ -133,7 +133,7 @@ internal sealed record StepRecord
             "",
             $"== {Title}",
             .. Incidents.Select(incident => $"incident: {incident}"),
-            .. Preview is null ? [] : PlanPrinter.Print(Preview.Plan).Concat(Preview.Rejections),
+            .. Preview is null ? [] : Preview.Plan.ToLines().Concat(Preview.Rejections),
             .. Writes.Where(write => write.HadEffect && !ReportingWrites.Contain(write)).Select(write => $"{write}"),
             .. Problems.Select(problem => $"problem: {problem}"),
         ];
