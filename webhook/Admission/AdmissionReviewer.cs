@@ -135,7 +135,7 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
 
     private ReviewResponse Decide(ReviewRequest request, Requester requester)
     {
-        if (requester == Requester.User && request is { Operation: Operation.Update, KnownKind: { } kind })
+        if (requester != Requester.Worker && request is { Operation: Operation.Update, KnownKind: { } kind })
             request = request with
             {
                 CachedObject = Observe()?.Find(new ObjectKey(kind.Type, request.Namespace, request.Name)),

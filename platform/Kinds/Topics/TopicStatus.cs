@@ -40,8 +40,11 @@ public static class TopicStatus
             ConfirmedSpec = previous?.ConfirmedSpec,
         };
 
-        // Only UpToDate adopts an observed topic.
-        if (previous?.OnlyObserved != true && !ExternalReasons.IsFromObserveMode(status))
+        // Only UpToDate adopts an observed topic. An earlier release recorded the mode only in the conditions.
+        var isOnlyObserved =
+            ExternalReasons.IsFromObserveMode(status)
+            || (previous is not null && (previous.OnlyObserved == true || ExternalReasons.IsFromObserveMode(previous)));
+        if (!isOnlyObserved)
             return status;
         status = status with { OnlyObserved = true };
         if (ExternalReasons.IsFromObserveMode(status) || health is Health.Ready || status.Partitions is null)

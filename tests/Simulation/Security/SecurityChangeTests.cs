@@ -301,14 +301,14 @@ public sealed class SecurityChangeTests
         });
 
     [Fact]
-    public void Commit_of_an_authorizer_that_kubectl_has_already_set_denies_no_client()
+    public void Commit_of_an_authorizer_that_another_tool_has_already_set_denies_no_client()
     {
         var internalTls = Edit(Plain(Combined), Cluster, spec => spec["internalTls"] = true);
         Run(internalTls, async (platform, monitor) =>
         {
             await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, "true"));
             var patch = new JsonObject { ["spec"] = Secured(Combined).Get(Cluster)["spec"]!.DeepClone() };
-            await platform.Environment.Kubernetes.PatchAsync(monitor.Live.Key, patch, "kubectl-edit", default);
+            await platform.Environment.Kubernetes.PatchAsync(monitor.Live.Key, patch, "terraform", default);
             await PushAsync(platform, Secured(Combined));
             await platform.WaitAsync(TimeSpan.FromMinutes(1));
 

@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Tests.Support.Workers;
@@ -20,7 +21,11 @@ public sealed class LostResourceTests
     [Fact]
     public void Planner_restores_the_resource()
     {
-        var platform = new PolicyPlatform().Has(Strict, "other").Has(Carts);
+        var platform = new PolicyPlatform().Has(Strict, "other");
+        var carts = PolicyManifests.Parse(Carts).Resources[0];
+        platform.World.Has(carts, json =>
+            json["status"]!["accepted"] = $"{Acceptance.None.After(carts, carts.Manifest)}"
+        );
         platform.World.Lacks(ResourceKinds.Topics, "shop.carts", deletedUid: "lost");
 
         var change = platform.ChangeOf("shop.carts", Carts);

@@ -103,7 +103,7 @@ internal static class PlanOracle
             Effect.ReplaceObject replace => ObjectName.Of(replace.Desired.Key) == write.Target,
             Effect.DeleteObject delete => ObjectName.Of(delete.Key) == write.Target,
             UserEffect.DeleteSecret former => (name.Sort, name.Name, write.Verb) == ("Secret", former.Secret, "delete"),
-            SetClientQuota => write.Verb == "update" && write.Detail.EndsWith("-quotas", StringComparison.Ordinal),
+            SetClientQuota => write.Verb == "update" && write.Detail.EndsWith("/quotas", StringComparison.Ordinal),
             ClusterEffect.RestartNodes restart => name.Sort == "Pod" && restart.Pods.Contains(name.Name),
             ClusterEffect.ConvertSecurity or ClusterEffect.SplitNodes => name.Sort == "Pod"
                 ? effect.ListRestartedPods().Contains(name.Name)

@@ -65,7 +65,7 @@ internal static class UnplannedWrites
         if (
             write.Verb == "update"
             && step.Preview!.Plan.ResolvedBlocks.Any(block => block.Key == name.Resource)
-            && write.Detail.EndsWith("deletion-delay", StringComparison.Ordinal)
+            && write.Detail.EndsWith("/delete-at", StringComparison.Ordinal)
         )
             return "A manifest that is restored during its deletion delay only cancels the deadline.";
         if (name.Resource is not null)
