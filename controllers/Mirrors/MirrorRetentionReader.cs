@@ -45,7 +45,10 @@ public static class MirrorRetentionReader
                         ? (long)limit.TotalMilliseconds
                         : TopicRetention.Unlimited,
                     MirrorRetention.IsOwn(topic.Value.Config)
-                ),
+                )
+                {
+                    DecidesItsSize = MirrorRetention.DecidesItsSize(topic.Value.Config),
+                },
                 StringComparer.Ordinal
             )
         );

@@ -16,6 +16,7 @@ namespace GitOpsKafka.Platform.Kinds.Mirrors;
 public sealed class MirrorRetention
 {
     private const string RetentionKey = "retention.ms";
+    private const string SizeKey = "retention.bytes";
     private const string PolicyKey = "cleanup.policy";
 
     private static readonly long KafkaDefault = MillisecondsOf(
@@ -87,18 +88,28 @@ public sealed class MirrorRetention
     {
         var selection = MirrorSelection.TopicsOf(mirror, connection);
         var defaults = TopicDefaults.Of(SettingComparison.ConfigOf(target.Spec.Config));
-        var shorter = (
-            from topic in inSource.Topics
+        var added = (
+            from topic in inSource.Topics.OrderBy(topic => topic.Key, StringComparer.Ordinal)
             where selection.Matches(topic.Key) && (running is null || !MirrorSelection.IsCopiedBy(running, topic.Key))
             let existing = inTarget.Topics.GetValueOrDefault(MirrorSelection.TargetNameOf(mirror, topic.Key))
-            where existing?.IsOwn != true
-            let retention = existing?.Milliseconds ?? PredictRetention(mirror, topic.Value, defaults)
-            where retention < topic.Value.Milliseconds
-            select (topic.Key, topic.Value.Milliseconds, retention.Value)
-        )
-            .OrderBy(found => found.Key, StringComparer.Ordinal)
-            .ToList();
-        return shorter.Count == 0 ? null : Describe([.. shorter]);
+            select (Name: topic.Key, Source: topic.Value, Target: existing)
+        ).ToList();
+        var shorter = (
+            from topic in added
+            where topic.Target?.IsOwn != true
+            let retention = topic.Target?.Milliseconds ?? PredictRetention(mirror, topic.Source, defaults)
+            where retention < topic.Source.Milliseconds
+            select (topic.Name, topic.Source.Milliseconds, retention.Value)
+        ).ToList();
+        if (shorter.Count > 0)
+            return Describe([.. shorter]);
+
+        return
+            SettingComparison.Limit(defaults, SizeKey) < long.MaxValue
+            && added.Find(topic => !(topic.Target ?? topic.Source).DecidesItsSize).Name is { } limited
+            ? $"topic {limited} would inherit {SizeKey}={defaults[SizeKey]} in the target, which then deletes records "
+                + $"that the source may keep, so set {SizeKey} in a KafkaTopic of the target"
+            : null;
     }
 
     /// <summary>Returns whether <c>spec.config</c> asks for the defaults of the target, whatever they are.</summary>
@@ -111,6 +122,10 @@ public sealed class MirrorRetention
 
     /// <summary>Returns whether the configuration of a topic determines its retention without the defaults.</summary>
     public static bool IsOwn(IReadOnlyDictionary<string, string> config) => MillisecondsOf(config) is not null;
+
+    /// <inheritdoc cref="TopicRetention.DecidesItsSize"/>
+    public static bool DecidesItsSize(IReadOnlyDictionary<string, string> config) =>
+        config.ContainsKey(SizeKey) || SettingComparison.Items(config, PolicyKey)?.Contains("delete") == false;
 
     private static string Describe(List<(string Topic, long Source, long Target)> shorter)
     {

@@ -13,6 +13,9 @@ public sealed record TopicRetention(long Milliseconds, bool IsOwn)
     /// <summary>A retention of 100 years counts as unlimited, as it does in what Kafka reports.</summary>
     internal const long MaxMilliseconds = 36_500L * 86_400_000;
 
+    /// <summary>Whether the configuration of the topic makes the default size limit of the brokers irrelevant.</summary>
+    public bool DecidesItsSize { get; init; }
+
     /// <summary>Whether the plan changes the KafkaTopic.</summary>
     internal bool IsChanged { get; init; }
 }

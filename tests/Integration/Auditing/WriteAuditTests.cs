@@ -48,7 +48,7 @@ public sealed class WriteAuditTests(AuditedServers servers, ITestOutputHelper ou
             var cluster = team.Manifest(
                 "KafkaCluster",
                 Name,
-                "version: 4.3.1, controllers: {replicas: 3, storage: {ephemeral: true}}, "
+                "version: 4.3.1, allowDataLoss: true, controllers: {replicas: 3, storage: {ephemeral: true}}, "
                     + "brokers: {replicas: 2, storage: {ephemeral: true}}, "
                     + "internalTls: true, authorization: {type: simple}, "
                     + "listeners: [{name: login, port: 9093, tls: false, authentication: {type: scram-sha-512}}], "

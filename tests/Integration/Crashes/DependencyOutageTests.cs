@@ -20,7 +20,8 @@ namespace GitOpsKafka.Tests.Integration.Crashes;
 public sealed class DependencyOutageTests(CrashServers servers, ITestOutputHelper output)
 {
     private const string ClusterSpec =
-        "version: 4.2.1, brokers: {replicas: 1, storage: {volumes: [{id: 0, size: 1Gi}]}}, " + OpenCluster.Fields;
+        "version: 4.2.1, allowDataLoss: true, brokers: {replicas: 1, storage: {volumes: [{id: 0, size: 1Gi}]}}, "
+        + OpenCluster.Fields;
 
     private static readonly TimeSpan RecoveryLimit = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan FailureLimit = TimeSpan.FromMinutes(4);

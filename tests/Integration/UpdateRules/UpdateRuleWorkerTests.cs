@@ -15,6 +15,15 @@ public sealed class UpdateRuleWorkerTests(ITestOutputHelper output) : IAsyncLife
 {
     private static readonly TimeSpan OutcomeTimeout = TimeSpan.FromMinutes(2);
 
+    /// <summary>The edits that the planner stops for a reason of its own, before any worker sends them.</summary>
+    private static readonly Dictionary<string, string> Blocks = new()
+    {
+        ["KB-15"] = "ApprovalRequired",
+        ["KC-030"] = "ApprovalRequired",
+        ["KC-068"] = "ApprovalRequired",
+        ["KG-05"] = "ResetIdReused",
+    };
+
     private readonly OldServerPlatform _platform = new()
     {
         ExtraArguments = [.. UnreachableServers()],
@@ -50,7 +59,8 @@ public sealed class UpdateRuleWorkerTests(ITestOutputHelper output) : IAsyncLife
         var started = Stopwatch.GetTimestamp();
         var problems = new Dictionary<UpdateExample, string?>();
         // KC-063 reads the racks of the nodes from the status, which the worker rewrites, and no node runs here.
-        foreach (var example in UpdateExample.All.Where(example => example.Case.Id != "KC-063"))
+        // KC-134 needs a field of Services that this API server lacks.
+        foreach (var example in UpdateExample.All.Where(example => example.Case.Id is not ("KC-063" or "KC-134")))
         {
             while (
                 (problems[example] = await FindProblemAsync(example, reports[example])) is not null
@@ -101,6 +111,8 @@ public sealed class UpdateRuleWorkerTests(ITestOutputHelper output) : IAsyncLife
         var conditions = live.At("status", "conditions")?.Deserialize<List<Condition>>(ResourceJson.Options) ?? [];
         var status = string.Join(" | ", conditions.Select(condition => $"{condition.Reason}: {condition.Message}"));
         var block = events.OfType<PlatformEvent.ChangeBlocked>().FirstOrDefault()?.Reason;
+        if (Blocks.TryGetValue(example.Case.Id, out var code))
+            return !isApplied && block?.Code == code ? null : $"was not blocked with {code}: {block} {status}";
         if (expected.Denials.Count == 0)
             return isApplied ? null : $"was not applied: {block} {status}";
         if (isApplied)

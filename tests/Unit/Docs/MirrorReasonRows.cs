@@ -74,7 +74,7 @@ internal static class MirrorReasonRows
         [
             "RetentionTooShort",
             "A selected topic would inherit a shorter retention in the target than it has in the source.",
-            "Set `retention.ms` in a KafkaTopic of the target, or exclude the topic.",
+            "Set `retention.ms` or `retention.bytes` in a KafkaTopic of the target, or exclude the topic.",
         ],
         [
             "WaitingForSecret",

@@ -1,0 +1,32 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Mirrors;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+
+namespace GitOpsKafka.Tests.Unit.Platform.Mirrors;
+
+public sealed class InheritedRetentionTests
+{
+    private const long Week = 604_800_000;
+
+    [Theory]
+    [InlineData("{}", false, null)]
+    [InlineData("""{"log.retention.hours": 24}""", false, "is 1d in the target but 7d in the source")]
+    [InlineData("""{"log.retention.bytes": 1000000}""", false, "orders.v1 would inherit retention.bytes=1000000")]
+    [InlineData("""{"log.retention.bytes": 1000000}""", true, null)]
+    public void New_copy_must_not_inherit_a_limit_of_the_target(string config, bool decidesItsSize, string? expected)
+    {
+        var topic = new TopicRetention(Week, IsOwn: false) { DecidesItsSize = decidesItsSize };
+
+        var loss = MirrorRetention.FindInheritedLoss(
+            (KafkaMirror)MirrorPlanningTests.Mirror.Value,
+            new MirrorConnection { Target = "orders" },
+            (KafkaCluster)World.Cluster(config: config).Value,
+            new RetentionView(new Dictionary<string, TopicRetention> { ["orders.v1"] = topic }),
+            new RetentionView(new Dictionary<string, TopicRetention>()),
+            running: null
+        );
+
+        Assert.Equal(expected is null, loss is null);
+        Assert.Contains(expected ?? "", loss ?? "", StringComparison.Ordinal);
+    }
+}
