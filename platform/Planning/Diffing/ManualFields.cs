@@ -12,15 +12,6 @@ public static class ManualFields
 {
     private const string ManagerPrefix = "kubectl";
 
-    /// <summary>The fields that take effect without a change, because they are read from the live resource.</summary>
-    private static readonly string[] LivePaths =
-    [
-        "spec.deletionDelay",
-        "spec.deletionPolicy",
-        "spec.deletionProtection",
-        "spec.suspend",
-    ];
-
     /// <summary>Returns the paths of the fields that an update with kubectl adds, or sets in place of their default.</summary>
     /// <param name="owned">A version from before the update that has its managed fields.</param>
     public static IEnumerable<string> AddedBetween(KubeObject before, KubeObject after, KubeObject owned)
@@ -57,10 +48,12 @@ public static class ManualFields
 
     private static IEnumerable<FieldDelta> FindChanges(KubeObject before, KubeObject after)
     {
-        var replicas = ResourceKinds.Get(after.Key.Type.Kind).Scale?.SpecReplicas.TrimStart('.');
+        // The suspension of a source and a number of replicas take effect without a commit.
+        var kind = ResourceKinds.Get(after.Key.Type.Kind);
+        var exempt = kind.Category == KindCategory.Source ? "spec.suspend" : kind.Scale?.SpecReplicas.TrimStart('.');
         return from delta in ObjectDiff.Between(after, before, ManagerPrefix)
             where delta.After is not null && PathText.IsWithin(delta.Path, "spec")
-            where delta.Path != replicas && !LivePaths.Contains(delta.Path)
+            where delta.Path != exempt
             select delta;
     }
 }

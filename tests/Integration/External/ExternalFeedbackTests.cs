@@ -32,8 +32,8 @@ public sealed class ExternalFeedbackTests(OldServerPlatform platform, ITestOutpu
             await using var team = await CreateAsync(Platform, Name);
             await team.SetSecretAsync(kafka.SecretData(Listener, SecuredKafka.Admin));
             var workingCopy = await gitea.CreateRepositoryAsync(Name, default);
-            var observing = team.Cluster(kafka.Spec(Listener, Legacy), "mode: Observe");
-            var managing = team.Cluster(kafka.Spec(Listener, Legacy));
+            var observing = team.GuardedCluster(kafka.Spec(Listener, Legacy), "mode: Observe");
+            var managing = team.GuardedCluster(kafka.Spec(Listener, Legacy));
             var refused = team.Topic("ledger", "partitions: 2, config: {vendor.setting: 1}");
             var accepted = managing + team.Topic("ledger", "partitions: 2");
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
@@ -38,12 +39,16 @@ internal sealed class ExternalTeam(LivePlatform platform, string @namespace) : I
 
     /// <param name="spec">Further fields of the spec, in YAML's flow style.</param>
     public string Cluster(KafkaConnectionSpec connection, string spec = "", string name = Legacy) =>
-        Manifest(
-                "ExternalKafkaCluster",
-                name,
-                $"connection: {JsonSerializer.Serialize(connection, ResourceJson.Options)}, allowDataLoss: true, {ManagedServer.Complete(spec)}"
-            )
+        GuardedCluster(connection, $"allowDataLoss: true, {spec}", name)
             .Replace("metadata: {", $"metadata: {{{SimulatedApprover.OfDataLoss}, ", StringComparison.Ordinal);
+
+    /// <summary>Returns a cluster without <c>allowDataLoss</c>, which the first commit of a source cannot approve.</summary>
+    public string GuardedCluster(KafkaConnectionSpec connection, string spec = "", string name = Legacy) =>
+        Manifest(
+            "ExternalKafkaCluster",
+            name,
+            $"connection: {JsonSerializer.Serialize(connection, ResourceJson.Options)}, {ManagedServer.Complete(spec)}"
+        );
 
     public string Topic(string name, string spec = "partitions: 1", string cluster = $"name: {Legacy}") =>
         Manifest("KafkaTopic", name, $"clusterRef: {{kind: ExternalKafkaCluster, {cluster}}}, {spec}");
@@ -72,8 +77,12 @@ internal sealed class ExternalTeam(LivePlatform platform, string @namespace) : I
             )
         );
 
-    public async Task ApplyAsync(string manifests) =>
+    public async Task ApplyAsync(string manifests)
+    {
         (await platform.Kubectl.ApplyAsync(manifests, default)).EnsureSuccess();
+        if (manifests.Contains(SimulatedApprover.OfDataLoss, StringComparison.Ordinal))
+            await Eventually.TrueAsync(ApproveClustersAsync, $"the clusters of {@namespace} to be approved");
+    }
 
     /// <summary>Replaces all manifests of the team in Git, and returns the SHA of the commit.</summary>
     public async Task<string> PushAsync(string? manifests, string author = "ada")
@@ -168,6 +177,28 @@ internal sealed class ExternalTeam(LivePlatform platform, string @namespace) : I
                     is { ExitCode: 0 },
             $"the clusters of {@namespace} to be deleted"
         );
+    }
+
+    /// <summary>An approval that kubectl creates with its resource does not count, so a person gives it afterward.</summary>
+    /// <returns>Whether each cluster is applied, or is blocked for another reason.</returns>
+    private async Task<bool> ApproveClustersAsync()
+    {
+        var list = await platform.Api.ListAsync(
+            ResourceKinds.Get("ExternalKafkaCluster").Type,
+            @namespace,
+            null,
+            default
+        );
+        var unapplied = list.Items.Where(live => live.Annotation(MetadataKeys.DesiredHash) is null).ToList();
+        foreach (var live in unapplied.Where(live => NeededApproval.Of(live) is not null))
+            await KubectlAsync(
+                "annotate",
+                "--overwrite",
+                "gkek",
+                live.Key.Name,
+                $"{MetadataKeys.Approve}=allowDataLoss=true until 2098-01-01"
+            );
+        return unapplied.TrueForAll(live => FindCondition(live, "Blocked") is { Reason: not NeededApproval.Code });
     }
 
     private static Condition? FindCondition(KubeObject? live, string type) =>

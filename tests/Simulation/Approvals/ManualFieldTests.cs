@@ -11,7 +11,7 @@ namespace GitOpsKafka.Tests.Simulation.Approvals;
 public sealed class ManualFieldTests
 {
     [Fact]
-    public void Kubectl_cannot_add_a_setting_but_can_protect_a_topic() =>
+    public void Kubectl_cannot_add_a_field_and_its_edit_is_reverted() =>
         Run(async platform =>
         {
             var denial = await Assert.ThrowsAsync<KubernetesApiException>(() =>
@@ -19,12 +19,13 @@ public sealed class ManualFieldTests
             );
             Assert.Matches(@"spec\.config\[retention\.bytes\] would never be applied.*GEN-191", denial.Message);
 
-            await PatchAsync(platform, Topic, """{"deletionProtection": true, "deletionPolicy": "Retain"}""");
+            await Assert.ThrowsAsync<KubernetesApiException>(() =>
+                PatchAsync(platform, Topic, """{"deletionPolicy": "Delete"}""")
+            );
             await PatchAsync(platform, Topic, """{"config": {"retention.ms": -1}}""");
             await platform.WaitAsync();
 
             Assert.Equal(Month, $"{platform.Find(Topic)!.At("spec", "config", "retention.ms")}");
-            Assert.True(platform.Find(Topic)!.At("spec", "deletionProtection")!.Value.GetBoolean());
             Assert.Empty(await platform.Platform.FindProblemsAsync());
         });
 

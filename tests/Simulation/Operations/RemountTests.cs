@@ -23,7 +23,7 @@ public sealed class RemountTests
             Assert.Equal(pvcs, cluster.UidsOf(ResourceType.PersistentVolumeClaims));
             Assert.Equal(names.Length, cluster.Steps.Count(step => step.Contains("to mount its volumes again")));
             Assert.All(cluster.AutomaticChanges, change =>
-                Assert.Contains("/remount]", Assert.Single(change.Deltas).Path)
+                Assert.Equal("operation.remount", Assert.Single(change.Deltas).Path)
             );
         });
 
