@@ -95,9 +95,13 @@ internal sealed class ResourceApplier(IKubernetesApi kubernetes, ObjectWriter wr
             ? new Outcome.Superseded(0)
             : run.Resource.FindNewerCommit(run.Request);
 
-    /// <summary>Such a request comes from a cache that lacks the resource, so it was not checked as an update.</summary>
+    /// <summary>
+    /// Such a request comes from a cache that lacks the resource, so it was not checked as an update. A resource outside
+    /// Git exists before its creation is requested, and may still report the block that an approval has ended.
+    /// </summary>
     private static bool IsCreationOfBlocked(ChangeRun run, ObservedState observed) =>
         run.Request.Operation == ChangeOperation.Create
+        && !run.Desired.IsUnmanaged
         && run.Resource.Live is { } live
         && ReportedBlock.Of(live)?.Since < run.Request.PublishedAt
         && PlanWrite(run, observed) is not null;

@@ -72,7 +72,7 @@ public sealed class ManualFieldTests
             Assert.Empty(await platform.Platform.FindProblemsAsync());
         });
 
-    private static Task PatchAsync(GuardedPlatform platform, ResourceKey key, string spec) =>
+    private static Task<KubeObject> PatchAsync(GuardedPlatform platform, ResourceKey key, string spec) =>
         platform.Platform.Environment.Kubernetes.PatchAsync(
             ResourceKinds.ObjectOf(key),
             new JsonObject { ["spec"] = JsonNode.Parse(spec) },
