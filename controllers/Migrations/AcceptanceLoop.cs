@@ -46,5 +46,7 @@ internal sealed class AcceptanceLoop(StatusWriter status) : ControlLoop
     }
 
     private static bool IsMissingFrom(KubeObject live) =>
-        live.ObservedGeneration > 0 && live.Status.Text(Acceptance.StatusField) is null;
+        AcceptanceGuard.AppliesTo(ResourceKinds.Get(live.Key.Type.Kind))
+        && live.ObservedGeneration > 0
+        && live.Status.Text(Acceptance.StatusField) is null;
 }

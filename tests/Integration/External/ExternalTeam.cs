@@ -79,8 +79,9 @@ internal sealed class ExternalTeam(LivePlatform platform, string @namespace) : I
 
     public async Task ApplyAsync(string manifests)
     {
-        (await platform.Kubectl.ApplyAsync(manifests, default)).EnsureSuccess();
-        if (manifests.Contains(SimulatedApprover.OfDataLoss, StringComparison.Ordinal))
+        var unapproved = manifests.Replace($"{SimulatedApprover.OfDataLoss}, ", "", StringComparison.Ordinal);
+        (await platform.Kubectl.ApplyAsync(unapproved, default)).EnsureSuccess();
+        if (unapproved != manifests)
             await Eventually.TrueAsync(ApproveClustersAsync, $"the clusters of {@namespace} to be approved");
     }
 

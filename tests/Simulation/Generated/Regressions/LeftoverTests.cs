@@ -30,7 +30,7 @@ public sealed class LeftoverTests
     }
 
     [Fact]
-    public void Secret_that_kubectl_has_named_is_kept() => SimulatedPlatform.Run(seed: 1, async platform =>
+    public void Secret_that_another_tool_has_named_is_kept() => SimulatedPlatform.Run(seed: 1, async platform =>
         {
             var manifests = Baselines.Get("secured").Manifests;
             var user = ResourceKey.Of("KafkaUser", "streaming", "checkout");
@@ -41,7 +41,7 @@ public sealed class LeftoverTests
                 .Store.Find(ResourceKinds.ObjectOf(user))!
                 .Object.ToApplyPatch("spec", JsonNode.Parse("""{"secret": {"name": "login"}}""")!.AsObject());
 
-            await kubernetes.ApplyAsync(patch, new ApplyOptions("kubectl"), default);
+            await kubernetes.ApplyAsync(patch, new ApplyOptions("terraform"), default);
             await CommitAsync(WrittenWorkloads.Touch(manifests, user));
             await CommitAsync(
                 WrittenWorkloads.Patch(manifests, user, """{"spec": {"quotas": {"requestPercentage": 5}}}""")

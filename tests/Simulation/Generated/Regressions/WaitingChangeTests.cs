@@ -10,11 +10,11 @@ public sealed class WaitingChangeTests
     private static readonly ResourceKey Cluster = ResourceKey.Of("KafkaCluster", "streaming", "orders");
 
     [Fact]
-    public void Change_that_waits_for_a_window_reports_that_its_moves_are_done()
+    public void Change_that_waits_for_a_window_reports_the_pause_instead_of_its_last_move()
     {
         var steps = new WrittenHistory("three-brokers").Edit("KafkaCluster", ScaleAndReconfigure).Run();
 
-        Assert.Contains("all partitions are moved", Assert.Single(steps[1].Problems), StringComparison.Ordinal);
+        Assert.Contains("the change is paused", Assert.Single(steps[1].Problems), StringComparison.Ordinal);
     }
 
     [Fact]
