@@ -1,4 +1,3 @@
-using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
@@ -13,7 +12,7 @@ internal static class ConnectorModule
             .AddKindController<ConnectorController>()
             .AddSingleton<ConnectorMonitor>()
             .AddSingleton<ConnectRejections>()
-            .AddOperation<OffsetChanger>()
+            .AddSingleton<OffsetChanger>()
             .AddSingleton<ConnectorRemover>()
             .AddLoop<ConnectLoop>()
             .AddLoop<ExternalConnectLoop>()

@@ -22,16 +22,9 @@ internal sealed class OffsetChanger(
     IConnectApiProvider connects,
     OperationTracker operations,
     StatusWriter status
-) : OperationHandler
+)
 {
     private static readonly JsonElement Null = JsonElement.Parse("null");
-
-    public override string Type => OffsetRequests.Type;
-
-    public override bool RepeatsWrite => true;
-
-    public override bool IsRequested(KafkaOperation record, KubeObject live) =>
-        live.At("spec", "offsets")?.Text("id") == record.Spec.Request && OffsetRequests.IsAwaited(live);
 
     /// <summary>Lets a new resource continue the request that a renamed or recreated one has left open.</summary>
     /// <returns>Whether the request is now pending.</returns>
@@ -75,7 +68,7 @@ internal sealed class OffsetChanger(
         if (OffsetRequests.RequestOf(connector, connect) is not { } request)
             return new StepResult.Requeue("ClusterNotFound", $"{connector.ConnectKey} is missing or invalid");
 
-        var (step, finished) = await operations.AdvanceAsync(run, this, request, TakeStepAsync, cancellationToken);
+        var (step, finished) = await operations.AdvanceAsync(run, request, TakeStepAsync, cancellationToken);
         if (finished is null)
             return step!;
 

@@ -8,5 +8,5 @@ namespace GitOpsKafka.Controllers.Groups;
 internal static class GroupModule
 {
     public static IServiceCollection AddGroupModule(this IServiceCollection services) =>
-        services.AddKindController<GroupController>().AddOperation<OffsetResetter>();
+        services.AddKindController<GroupController>().AddBackgroundStep<OffsetResetter>();
 }

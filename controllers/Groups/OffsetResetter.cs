@@ -5,9 +5,9 @@ using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Observers.Groups;
 using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -22,7 +22,7 @@ internal sealed class OffsetResetter(
     OperationTracker operations,
     DeletionGate gate,
     TimeProvider time
-) : OperationHandler
+) : IBackgroundStep
 {
     public const string GroupActive = nameof(GroupActive);
 
@@ -35,15 +35,9 @@ internal sealed class OffsetResetter(
     /// <summary>After this time, no write of an interrupted reset is still on its way to Kafka.</summary>
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromMinutes(2);
 
-    public override string Type => GroupResets.Type;
+    public OperationType Type => GroupResets.Instance;
 
-    public override bool IsRequested(KafkaOperation record, KubeObject live) =>
-        live.At("spec", "offsetReset")?.Text("id") == record.Spec.Request;
-
-    public override KafkaOperationStatus? FindReportedResult(ChangeRun run) =>
-        GroupResets.FindReported((KafkaGroup)run.Desired.Value, run.Resource.Live);
-
-    public override Task SettleAsync(TrackedOperation operation, CancellationToken cancellationToken) =>
+    public Task ContinueAsync(TrackedOperation operation, ObservedState cached, CancellationToken cancellationToken) =>
         ResumeAsync(operation, operation.Record.Parent, cancellationToken);
 
     /// <returns>Either the result of the step, or the finished record, or neither if there is no reset.</returns>
@@ -57,8 +51,11 @@ internal sealed class OffsetResetter(
             return default;
 
         var cluster = await kafka.For(group.ClusterKey).DescribeClusterAsync(cancellationToken);
-        var request = GroupResets.RequestOf(group, cluster.ClusterId);
-        return await operations.AdvanceAsync(run, this, request, TakeStepAsync, cancellationToken);
+        var request = GroupResets.RequestOf(group, cluster.ClusterId) with
+        {
+            ReportedResult = GroupResets.FindReported(group, run.Resource.Live),
+        };
+        return await operations.AdvanceAsync(run, request, TakeStepAsync, cancellationToken);
 
         async Task<StepResult> TakeStepAsync(TrackedOperation operation)
         {

@@ -14,7 +14,7 @@ namespace GitOpsKafka.Controllers.Operations;
 /// unpublished, and expires the finished ones. Only an operation that outlives its resource writes to a server.
 /// </summary>
 internal sealed class OperationLoop(
-    IEnumerable<OperationHandler> handlers,
+    IEnumerable<IBackgroundStep> steps,
     IKubernetesApi kubernetes,
     OperationStore store,
     ResourceRecords records,
@@ -45,7 +45,15 @@ internal sealed class OperationLoop(
             if (record.IsFinished)
                 return await ExpireAsync(record, cancellationToken);
 
-            await CheckAsync(new TrackedOperation(store, record), item.Observed, cancellationToken);
+            // A later release may have added the type.
+            if (OperationType.Of(record) is not { } type)
+                return LoopResult.After(CheckInterval);
+
+            var operation = new TrackedOperation(store, record);
+            if (record.ResourceUid is null)
+                await CheckRequestAsync(type, operation, item.Observed, cancellationToken);
+            else
+                await CheckResourceAsync(type, operation, item.Observed, cancellationToken);
             return LoopResult.After(CheckInterval);
         }
         catch (KubernetesApiException outdated) when (outdated.IsConflict)
@@ -54,24 +62,22 @@ internal sealed class OperationLoop(
         }
     }
 
-    private async Task CheckAsync(TrackedOperation operation, ObservedState cached, CancellationToken cancellationToken)
+    private async Task CheckRequestAsync(
+        OperationType type,
+        TrackedOperation operation,
+        ObservedState cached,
+        CancellationToken cancellationToken
+    )
     {
-        if (operation.Record.ResourceUid is not null)
-        {
-            await CheckResourceAsync(operation, cached, cancellationToken);
-            return;
-        }
-
         await operation.ReviewAsync(granted: null, cancellationToken);
-
-        // A type without a handler belongs to a later release.
         var record = operation.Record;
-        var handler = handlers.FirstOrDefault(candidate => candidate.Type == record.Spec.Type);
-        if (handler is null || record.IsFinished)
+        if (record.IsFinished)
             return;
-        if (handler.OutlivesResource)
+
+        var step = steps.FirstOrDefault(candidate => candidate.Type == type);
+        if (type.OutlivesResource)
         {
-            await handler.AdvanceAsync(operation, cached, cancellationToken);
+            await step!.ContinueAsync(operation, cached, cancellationToken);
             return;
         }
 
@@ -88,38 +94,46 @@ internal sealed class OperationLoop(
             return;
 
         if (record.IsWaiting)
-        {
             await operation.FinishAsync(OperationPhase.Withdrawn, $"{key} no longer requests it", cancellationToken);
-        }
         else if (store.Now - record.Status.UpdatedAt >= SettleDelay)
-        {
-            if (await kubernetes.GetAsync(ResourceKinds.ObjectOf(record.Parent), cancellationToken) is null)
-                await operation.FinishAsync(
-                    OperationPhase.Unconfirmed,
-                    $"{record.Parent} was deleted",
-                    cancellationToken
-                );
-            else
-                await handler.SettleAsync(operation, cancellationToken);
-        }
+            await SettleAsync(operation, step, cached, cancellationToken);
 
-        bool IsRequestedBy(KubeObject? live) => live is { IsTerminating: false } && handler.IsRequested(record, live);
+        bool IsRequestedBy(KubeObject? live) => live is { IsTerminating: false } && type.IsRequested(record, live);
+    }
+
+    /// <summary>Finds the result of a running operation that is no longer requested.</summary>
+    private async Task SettleAsync(
+        TrackedOperation operation,
+        IBackgroundStep? step,
+        ObservedState cached,
+        CancellationToken cancellationToken
+    )
+    {
+        var server = operation.Record.Parent;
+        if (await kubernetes.GetAsync(ResourceKinds.ObjectOf(server), cancellationToken) is null)
+            await operation.FinishAsync(OperationPhase.Unconfirmed, $"{server} was deleted", cancellationToken);
+        else if (step is null)
+            await operation.FinishAsync(
+                OperationPhase.Unconfirmed,
+                "its request was removed after its start",
+                cancellationToken
+            );
+        else
+            await step.ContinueAsync(operation, cached, cancellationToken);
     }
 
     /// <summary>
-    /// Updates the record of an <see cref="OperationType"/>. The loops of a cluster update its own records, because only
+    /// Updates the record of a <see cref="DueOperation"/>. The loops of a cluster update its own records, because only
     /// they read its objects and Secrets.
     /// </summary>
     private async Task CheckResourceAsync(
+        OperationType type,
         TrackedOperation operation,
         ObservedState cached,
         CancellationToken cancellationToken
     )
     {
         var record = operation.Record;
-        if (OperationType.Of(record) is not { } type)
-            return;
-
         var key = ResourceKinds.ObjectOf(record.Resource);
         if ((Own(cached.Find(key)) ?? Own(await kubernetes.GetAsync(key, cancellationToken))) is not { } live)
         {
@@ -139,7 +153,7 @@ internal sealed class OperationLoop(
 
     private async Task<LoopResult> ExpireAsync(KafkaOperation record, CancellationToken cancellationToken)
     {
-        if (handlers.Any(handler => handler.KeepsState && handler.Type == record.Spec.Type))
+        if (OperationType.Of(record) is { KeepsState: true })
             return LoopResult.Done;
 
         var remaining = record.Status.UpdatedAt + Retention - store.Now;

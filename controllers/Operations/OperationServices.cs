@@ -3,7 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.Operations;
 
-/// <summary>Registers the records of operations, and the types that modules add.</summary>
+/// <summary>Registers the services that keep the records of operations.</summary>
 internal static class OperationServices
 {
     public static IServiceCollection AddOperationRecords(this IServiceCollection services) =>
@@ -13,10 +13,7 @@ internal static class OperationServices
             .AddSingleton<ResourceRecords>()
             .AddLoop<OperationLoop>();
 
-    /// <summary>Adds one type of operation.</summary>
-    public static IServiceCollection AddOperation<THandler>(this IServiceCollection services)
-        where THandler : OperationHandler =>
-        services
-            .AddSingleton<THandler>()
-            .AddSingleton<OperationHandler>(provider => provider.GetRequiredService<THandler>());
+    public static IServiceCollection AddBackgroundStep<TStep>(this IServiceCollection services)
+        where TStep : class, IBackgroundStep =>
+        services.AddSingleton<TStep>().AddSingleton<IBackgroundStep>(provider => provider.GetRequiredService<TStep>());
 }

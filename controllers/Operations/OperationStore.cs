@@ -15,7 +15,7 @@ internal sealed class OperationStore(IKubernetesApi kubernetes, IEventPublisher 
 {
     public DateTimeOffset Now => DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
 
-    /// <summary>Lists the records of a resource's <see cref="OperationType"/>s.</summary>
+    /// <summary>Lists the records that have the UID of a resource.</summary>
     public static async Task<ImmutableDictionary<ObjectKey, KubeObject>> ListAsync(
         IKubernetesApi api,
         KubeObject resource,

@@ -36,7 +36,6 @@ internal sealed class OperationTracker(
     /// <returns>Either the result of the step, or the finished record.</returns>
     public async Task<(StepResult? Step, KafkaOperation? Finished)> AdvanceAsync(
         ChangeRun run,
-        OperationHandler handler,
         OperationRequest request,
         Func<TrackedOperation, Task<StepResult>> step,
         CancellationToken cancellationToken
@@ -44,7 +43,7 @@ internal sealed class OperationTracker(
     {
         try
         {
-            var (operation, wait) = await OpenAsync(run, handler, request, cancellationToken);
+            var (operation, wait) = await OpenAsync(run, request, cancellationToken);
             if (wait is not null)
                 return (wait, null);
 
@@ -148,7 +147,6 @@ internal sealed class OperationTracker(
 
     private async Task<Awaited<TrackedOperation>> OpenAsync(
         ChangeRun run,
-        OperationHandler handler,
         OperationRequest request,
         CancellationToken cancellationToken
     )
@@ -159,7 +157,7 @@ internal sealed class OperationTracker(
         {
             if (await kubernetes.GetAsync(key, cancellationToken) is not { } live)
             {
-                var first = handler.FindReportedResult(run) ?? NewAttempt(null);
+                var first = request.ReportedResult ?? NewAttempt(null);
                 return await SaveAsync(new KafkaOperation { Spec = SpecOf(run, request), Status = first });
             }
 
@@ -170,12 +168,12 @@ internal sealed class OperationTracker(
             if (request.IsConcludedBy(stored))
                 return Track(stored);
 
-            if (stored.IsFinished || (stored.Spec.Hash != request.Hash && WillWrite(stored, handler)))
+            if (stored.IsFinished || (stored.Spec.Hash != request.Hash && WillWrite(stored)))
                 return await SaveAsync(stored with { Spec = SpecOf(run, request), Status = NewAttempt(stored) });
 
             // The request is the same, so the record keeps the commit that made it.
             var renamed = stored.Spec with { Resource = $"{run.Desired.Key}", Parent = $"{request.Parent}" };
-            if (doubt is not null && MayRepeat(stored, handler))
+            if (doubt is not null && MayRepeat(stored))
                 return await SaveAsync(stored with { Spec = renamed, Status = NewAttempt(stored) });
             if (renamed == stored.Spec)
                 return Track(stored);
@@ -212,12 +210,12 @@ internal sealed class OperationTracker(
     }
 
     /// <summary>Returns whether the next step sends what the manifest requests now, which may be an edit.</summary>
-    private static bool WillWrite(KafkaOperation stored, OperationHandler handler) =>
-        stored.IsWaiting || (handler.RepeatsWrite && !stored.IsCancelRequested);
+    private static bool WillWrite(KafkaOperation stored) =>
+        stored.IsWaiting || (OperationType.Of(stored) is { RepeatsWrite: true } && !stored.IsCancelRequested);
 
     /// <summary>Returns whether an unfinished record would repeat its write if it came from a restore.</summary>
-    private bool MayRepeat(KafkaOperation stored, OperationHandler handler) =>
-        !_followed.ContainsKey(stored.Key) && !stored.NeedsApproval && WillWrite(stored, handler);
+    private bool MayRepeat(KafkaOperation stored) =>
+        !_followed.ContainsKey(stored.Key) && !stored.NeedsApproval && WillWrite(stored);
 
     /// <summary>Returns why a request may have run although its record does not say so, or null.</summary>
     private async Task<string?> FindDoubtAsync(

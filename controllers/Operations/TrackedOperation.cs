@@ -89,12 +89,7 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
     /// <summary>Stores the progress that the resource shows, unless an approval is missing.</summary>
     public Task ReportProgressAsync(KubeObject resource, CancellationToken cancellationToken) =>
         Record.MissingApproval is null
-        && (
-            OperationType.Of(Record) is { } type
-                ? type.ProgressOf(Record, resource)
-                : OperationType.ProgressOf(resource)
-        )
-            is var (reason, message)
+        && OperationType.Of(Record)?.ProgressOf(Record, resource) is var (reason, message)
             ? ReportAsync(reason, message, cancellationToken)
             : Task.CompletedTask;
 

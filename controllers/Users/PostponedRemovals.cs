@@ -30,7 +30,7 @@ internal sealed class PostponedRemovals(
     UserWriter users,
     UserHistories histories,
     ILogger<PostponedRemovals> logger
-) : OperationHandler
+) : IBackgroundStep
 {
     /// <summary>
     /// A cluster is deleted after its dependents. If it still runs this long after a release, a later commit has
@@ -38,11 +38,7 @@ internal sealed class PostponedRemovals(
     /// </summary>
     private static readonly TimeSpan DeletionTimeout = TimeSpan.FromMinutes(10);
 
-    public override string Type => "user-removal";
-
-    public override bool OutlivesResource => true;
-
-    public override bool IsRequested(KafkaOperation record, KubeObject live) => false;
+    public OperationType Type => UserOperations.Removal;
 
     /// <summary>
     /// Records the removal of each name of a user and retains its Secret, unless no volume outlives its cluster.
@@ -100,7 +96,7 @@ internal sealed class PostponedRemovals(
             );
     }
 
-    public override async Task AdvanceAsync(
+    public async Task ContinueAsync(
         TrackedOperation operation,
         ObservedState cached,
         CancellationToken cancellationToken
@@ -235,7 +231,7 @@ internal sealed class PostponedRemovals(
         {
             Spec = new KafkaOperationSpec
             {
-                Type = Type,
+                Type = Type.Name,
                 Server = cluster.Name,
                 Target = name,
                 Request = user.Uid,

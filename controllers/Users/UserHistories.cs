@@ -22,20 +22,12 @@ internal sealed class UserHistories(
     IKafkaAdminProvider kafka,
     OperationStore store,
     WatchCaches caches
-) : OperationHandler
+)
 {
-    public const string RecordType = "user-history";
-
     public const string CredentialRevoked = nameof(CredentialRevoked);
 
     private readonly CoalescedReads<ResourceKey, KafkaView> _clusters = new();
     private readonly CoalescedReads<ResourceKey, List<KafkaOperation>> _lists = new();
-
-    public override string Type => RecordType;
-
-    public override bool KeepsState => true;
-
-    public override bool IsRequested(KafkaOperation record, KubeObject live) => false;
 
     public async Task<UserHistory> ReadAsync(KafkaUser user, CancellationToken cancellationToken) =>
         HistoryOf(await ReadRecordAsync(user, cancellationToken));
@@ -177,7 +169,10 @@ internal sealed class UserHistories(
                 cancellationToken
             );
             var records = list.Items.Select(KafkaOperation.Read).OfType<KafkaOperation>();
-            return [.. records.Where(record => record.Spec.Type == Type && record.Parent == cluster)];
+            return
+            [
+                .. records.Where(record => record.Spec.Type == UserOperations.History.Name && record.Parent == cluster),
+            ];
         }
     }
 
@@ -216,7 +211,7 @@ internal sealed class UserHistories(
         {
             Spec = new KafkaOperationSpec
             {
-                Type = Type,
+                Type = UserOperations.History.Name,
                 Server = cluster.ClusterId,
                 Target = principal,
                 Request = "credentials",

@@ -49,9 +49,8 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>The annotations that are part of the desired state, like fields of the spec. Default none.</summary>
     public virtual ImmutableArray<string> SpecAnnotations => [];
 
-    /// <summary>The one-time operations that get a record. By default, only a delayed deletion does.</summary>
-    public virtual ImmutableArray<OperationType> Operations =>
-        Deletion.Destroys is { CanBeDelayed: true } ? [DelayedDeletionOperation.Instance] : [];
+    /// <summary>The one-time operations besides an approval and a delayed deletion. Default none.</summary>
+    public virtual ImmutableArray<OperationType> Operations => [];
 
     /// <summary>The word for a resource of this kind in messages. Defaults to the name of the kind.</summary>
     public virtual string Noun => Name;

@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Status;
+
 namespace GitOpsKafka.Platform.Operations;
 
 /// <summary>An operation that an <see cref="OperationType"/> has found in the live state. Immutable.</summary>
@@ -8,8 +10,11 @@ public sealed record DueOperation(string Target, string Description)
     /// <summary>Whether the live objects show that it is running. Otherwise its step marks the start.</summary>
     public bool HasStarted { get; init; }
 
-    /// <summary>The value for <see cref="KafkaOperationSpec.Parameters"/>; null for none.</summary>
-    public object? Parameters { get; init; }
+    /// <summary>The value for <see cref="KafkaOperationSpec.RequestedAt"/>.</summary>
+    public DateTimeOffset? RequestedAt { get; init; }
+
+    /// <summary>The value for <see cref="KafkaOperationSpec.Feature"/>.</summary>
+    public AutomationFeature? Feature { get; init; }
 
     /// <summary>The value for <see cref="KafkaOperationStatus.State"/>; null to keep the stored one.</summary>
     public object? State { get; init; }

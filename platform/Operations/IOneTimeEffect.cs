@@ -1,6 +1,6 @@
 namespace GitOpsKafka.Platform.Operations;
 
-/// <summary>The effect that applies the request of an <see cref="IOneTimeRequestKind"/>.</summary>
+/// <summary>The effect that applies a <see cref="DeclaredRequest"/>.</summary>
 public interface IOneTimeEffect
 {
     /// <summary>The ID of the request.</summary>

@@ -33,8 +33,8 @@ public sealed record KafkaOperation
     public KubeObject? Live { get; init; }
 
     /// <summary>
-    /// The UID of the resource, so that a recreated one continues no operation. Only the record of an
-    /// <see cref="OperationType"/> has it.
+    /// The UID of the resource, so that a recreated one continues no operation. Only the record of a
+    /// <see cref="DueOperation"/> has it.
     /// </summary>
     [JsonIgnore]
     public string? ResourceUid { get; init; }

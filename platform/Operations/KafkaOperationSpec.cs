@@ -1,6 +1,5 @@
 using System.ComponentModel;
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Operations;
 
@@ -48,11 +47,10 @@ public sealed record KafkaOperationSpec
     [Description("The revoked credentials of a user, as JSON. Only a record of the type user-history has it.")]
     public string? History { get; init; }
 
-    /// <summary>It is text, like the state, so that each type has its own fields.</summary>
-    [Description("The parameters that the type of the operation needs besides the target, as JSON.")]
-    public string? Parameters { get; init; }
+    /// <summary>It distinguishes a repeated request from the first one.</summary>
+    [Description("When a rebalance, a replacement, a growth or a remount was requested.")]
+    public DateTimeOffset? RequestedAt { get; init; }
 
-    /// <returns>Null if the operation has no parameters.</returns>
-    public T? ReadParameters<T>()
-        where T : class => Parameters is null ? null : JsonSerializer.Deserialize<T>(Parameters, ResourceJson.Options);
+    [Description("The automatic feature that has made the request.")]
+    public AutomationFeature? Feature { get; init; }
 }

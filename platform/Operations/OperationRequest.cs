@@ -21,6 +21,9 @@ public sealed record OperationRequest(OperationKey Key, ResourceKey Parent, stri
     /// <summary>Why a person must approve the operation, as a phrase that follows "because"; otherwise null.</summary>
     public string? ApprovalReason { get; init; }
 
+    /// <summary>The result that the status of the resource reports. It counts if the record is lost.</summary>
+    public KafkaOperationStatus? ReportedResult { get; init; }
+
     public static BlockReason DescribeReuse(string id) =>
         new(ResetIdReused, $"reset {id} already has a result for another target; give it a new id, or revert the edit");
 

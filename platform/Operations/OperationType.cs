@@ -7,35 +7,61 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Operations;
 
 /// <summary>
-/// An operation that the live objects of one resource request. A kind lists its types, and the worker then keeps a
-/// record of each such operation, with its wait, its approval and its result. Pure. See decision 0079.
+/// Defines a one-time operation. A kind lists its types, and the worker then keeps a record of each such operation, with
+/// its wait, its approval and its result. Pure. See decision 0079.
 /// </summary>
+/// <remarks>
+/// If a manifest makes the request, override <see cref="RequestIn"/> and <see cref="IsRequested"/>. If the live objects
+/// show the request and its progress, override <see cref="FindDue"/> and <see cref="Conclude"/>.
+/// </remarks>
 /// <param name="name">The value of <see cref="OperationKey.Type"/>. It is stored, so it must not change.</param>
-public abstract class OperationType(string name)
+public class OperationType(string name)
 {
     public string Name => name;
 
     /// <summary>Whether a person can cancel the operation. Otherwise see <see cref="WayOut"/>.</summary>
-    public virtual bool IsCancelable => false;
+    public bool IsCancelable { get; init; }
+
+    /// <summary>Whether a manifest makes the request. The reconciler then searches that kind with <see cref="RequestIn"/>.</summary>
+    public bool IsDeclared { get; init; }
+
+    /// <summary>
+    /// Whether an interrupted operation sends its write again, because the server has no evidence of it. A running
+    /// record that may come from a restore then needs an approval.
+    /// </summary>
+    public bool RepeatsWrite { get; init; }
+
+    /// <summary>Whether the state of a finished record never expires, because later changes read it.</summary>
+    public bool KeepsState { get; init; }
+
+    /// <summary>Whether the operation continues without a resource, so that no change advances it.</summary>
+    public bool OutlivesResource { get; init; }
 
     /// <summary>What a person must know instead of the advice to revert; null if a revert ends the operation.</summary>
     public virtual string? WayOut => null;
 
-    /// <returns>Null for a type that an <see cref="OperationRequest"/> describes, or that a later release has added.</returns>
+    /// <returns>Null for a type that this release does not have.</returns>
     public static OperationType? Of(KafkaOperation record) =>
         ResourceKinds
             .Get(record.Resource.Kind)
             .Operations.Append(ApprovalOperation.Instance)
+            .Append(DelayedDeletionOperation.Instance)
             .FirstOrDefault(type => type.Name == record.Spec.Type);
 
+    /// <summary>Returns the request that a manifest can keep, and that must not run again; null if it has none.</summary>
+    public virtual DeclaredRequest? RequestIn(Resource resource) => null;
+
+    /// <summary>Returns whether a change of the live resource would still advance such a request.</summary>
+    public virtual bool IsRequested(KafkaOperation record, KubeObject live) => false;
+
     /// <summary>Returns the operations that are requested or must be completed, each with another target.</summary>
-    public abstract IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed);
+    public virtual IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed) => [];
 
     /// <summary>Returns what an approval on the resource must name for this operation; null if none applies.</summary>
     public virtual string? ResultToApprove(KafkaOperation record) => null;
 
     /// <summary>Returns the result of an operation that is no longer due, or null while it is unknown.</summary>
-    public abstract OperationResult? Conclude(KafkaOperation record, KubeObject live, ObservedState observed);
+    public virtual OperationResult? Conclude(KafkaOperation record, KubeObject live, ObservedState observed) => null;
 
     /// <summary>Returns the result of an operation whose resource no longer exists.</summary>
     public virtual OperationResult ConcludeWithoutResource(KafkaOperation record)
@@ -49,11 +75,7 @@ public abstract class OperationType(string name)
     }
 
     /// <summary>Returns the reason and the message of an unfinished record. By default, they are those of the resource.</summary>
-    public virtual (string Reason, string Message)? ProgressOf(KafkaOperation record, KubeObject live) =>
-        ProgressOf(live);
-
-    /// <summary>Returns why a resource is blocked, has failed or is changing, or null.</summary>
-    public static (string Reason, string Message)? ProgressOf(KubeObject live)
+    public virtual (string Reason, string Message)? ProgressOf(KafkaOperation record, KubeObject live)
     {
         if (ReportedBlock.Of(live)?.Reason is { } block)
             return (block.Code, block.Explanation);

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Runtime.CompilerServices;
-using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
@@ -129,9 +128,8 @@ public static class ResourceOperations
                 Server = server.Status.Text("clusterId") ?? server.Uid,
                 Target = operation.Target,
                 Description = operation.Description,
-                Parameters = operation.Parameters is null
-                    ? null
-                    : JsonSerializer.Serialize(operation.Parameters, ResourceJson.Options),
+                RequestedAt = operation.RequestedAt,
+                Feature = operation.Feature,
                 Request = string.Create(CultureInfo.InvariantCulture, $"{Planner.Hash([live.Uid])[..8]}-{number}"),
                 Resource = $"{ResourceKinds.ResourceOf(live.Key)}",
                 Parent = $"{ServerOf(live)}",

@@ -15,14 +15,12 @@ public sealed class DelayedDeletionOperation : OperationType
     public const string Never = "never";
 
     private DelayedDeletionOperation()
-        : base("delayed-deletion") { }
+        : base("delayed-deletion") => IsCancelable = true;
 
     public static DelayedDeletionOperation Instance { get; } = new();
 
     /// <summary>The state from the moment when only the deletion of the resource itself remains.</summary>
     public static object LastStep { get; } = new Stage(IsLastStep: true);
-
-    public override bool IsCancelable => true;
 
     /// <summary>Returns whether an event records the cancellation of such an operation.</summary>
     public static bool IsCanceledBy(PlatformEvent data) =>

@@ -35,27 +35,13 @@ internal sealed class RemovedRequests(GitSourceOptions options)
         return head with { ReturnedRequests = [.. requests.Where(_removed.Contains).Select(request => request.Key)] };
     }
 
-    private static IEnumerable<Request> RequestsIn(Revision head)
-    {
-        foreach (var kind in ResourceKinds.All)
-        {
-            if (kind is not IOneTimeRequestKind source)
-                continue;
-
-            foreach (var desired in head.OfKind(kind.Name))
-            {
-                if (source.RequestIn(desired.Value) is not { Request.Length: > 0 } request)
-                    continue;
-
-                var file = Path.GetFileName(desired.Location).Split(':')[0];
-                yield return new Request(
-                    desired.Key,
-                    request.Request,
-                    RenderMarker.IsMarkerName(file) ? "" : request.Target
-                );
-            }
-        }
-    }
+    private static IEnumerable<Request> RequestsIn(Revision head) =>
+        from kind in DeclaredRequest.Kinds
+        from desired in head.OfKind(kind.Name)
+        let request = DeclaredRequest.In(desired)
+        where request is { Id.Length: > 0 }
+        let file = Path.GetFileName(desired.Location).Split(':')[0]
+        select new Request(desired.Key, request.Id, RenderMarker.IsMarkerName(file) ? "" : request.Target);
 
     private void Search(List<Request> requests, Repository repository)
     {

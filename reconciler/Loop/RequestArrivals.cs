@@ -11,14 +11,14 @@ namespace GitOpsKafka.Reconciler.Loop;
 /// </summary>
 internal sealed class RequestArrivals
 {
-    private readonly HashSet<(ResourceKey Parent, string Target, string Request)> _mayHaveRun = [];
+    private readonly HashSet<DeclaredRequest> _mayHaveRun = [];
     private ObservedState _observed = ObservedState.Unknown;
     private Revision? _revision;
     private bool _hasReadHead;
 
     public void Update(Revision revision, ObservedState observed)
     {
-        foreach (var kind in ResourceKinds.All.Where(candidate => candidate is IOneTimeRequestKind))
+        foreach (var kind in DeclaredRequest.Kinds)
         {
             if (!ReferenceEquals(revision, _revision))
                 AddDeclared(revision, kind.Name, observed);
@@ -30,7 +30,8 @@ internal sealed class RequestArrivals
                     after is not null
                     && UnmanagedResources.IsUnmanaged(after)
                     && ResourceKinds.ParentOf(after) is not null
-                    && RequestIn(UnmanagedResources.DesiredOf(after)) is { } request
+                    && UnmanagedResources.DesiredOf(after) is { } desired
+                    && DeclaredRequest.In(desired) is { } request
                 )
                     _mayHaveRun.Add(request);
             }
@@ -39,7 +40,7 @@ internal sealed class RequestArrivals
         foreach (var (_, _, live) in ChangesOf(ResourceType.KafkaOperations, observed))
         {
             if (live is not null && KafkaOperation.Read(live) is { Spec.Remembered: true, IsFinal: true } record)
-                _mayHaveRun.Add((record.Parent, record.Spec.Target, record.Spec.Request));
+                _mayHaveRun.Add(new DeclaredRequest(record.Parent, record.Spec.Target, record.Spec.Request));
         }
 
         // The last valid commit of a restored source can precede requests that have run.
@@ -49,12 +50,9 @@ internal sealed class RequestArrivals
     }
 
     public bool HasNewRequest(Change change) =>
-        change.Blocked is null && RequestIn(change.Desired) is { } request && !_mayHaveRun.Contains(request);
-
-    private static (ResourceKey Parent, string Target, string Request)? RequestIn(DesiredResource? desired) =>
-        desired is not null && ResourceKinds.Get(desired.Key.Kind) is IOneTimeRequestKind kind
-            ? kind.RequestIn(desired.Value)
-            : null;
+        change is { Blocked: null, Desired: { } desired }
+        && DeclaredRequest.In(desired) is { } request
+        && !_mayHaveRun.Contains(request);
 
     private void AddDeclared(Revision revision, string kind, ObservedState observed)
     {
@@ -62,7 +60,7 @@ internal sealed class RequestArrivals
         {
             // A server that is added with a request may have a history in another installation.
             if (
-                RequestIn(desired) is { } request
+                DeclaredRequest.In(desired) is { } request
                 && (
                     !_hasReadHead
                     || revision.ReturnedRequests.Contains(desired.Key)

@@ -1,6 +1,6 @@
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Controllers.Users;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
@@ -16,7 +16,7 @@ internal sealed class UserHistoryLoop(OperationStore store) : ControlLoop
         new("migrate", ResourceType.KafkaOperations) { IsSequential = true };
 
     public override bool Selects(KubeObject live, ObservedState observed) =>
-        live.At("spec")?.Text("type") == UserHistories.RecordType && live.At("spec", "history") is null;
+        live.At("spec")?.Text("type") == UserOperations.History.Name && live.At("spec", "history") is null;
 
     public override ResourceKey? OwnerOf(KubeObject live) => KafkaOperation.Read(live)?.Resource;
 

@@ -15,12 +15,7 @@ using GitOpsKafka.Platform.Tenancy;
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
 /// <summary>The definition of <see cref="KafkaConnector"/>, a connector in Kafka Connect.</summary>
-public sealed class ConnectorKind
-    : KindDefinition<KafkaConnector>,
-        ILocallyPlannedKind,
-        IHeldKind,
-        ITenantKind,
-        IOneTimeRequestKind
+public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlannedKind, IHeldKind, ITenantKind
 {
     private ConnectorKind()
         : base("kafkaconnectors") { }
@@ -59,6 +54,8 @@ public sealed class ConnectorKind
     public override ImmutableArray<ResourceType> GeneratedTypes => [];
 
     public override ImmutableArray<ResourceType> WatchedTypes => [];
+
+    public override ImmutableArray<OperationType> Operations { get; } = [OffsetRequests.Instance];
 
     public override ImmutableArray<string> AllowedAnnotations { get; } = [NodeAnnotations.RestartReason];
 
@@ -162,11 +159,6 @@ public sealed class ConnectorKind
         UncheckedChanges.SetsSpec(change, "class", "offsets")
             ? ["the installed plugins and the earlier offset requests"]
             : [];
-
-    (ResourceKey Parent, string Target, string Request)? IOneTimeRequestKind.RequestIn(Resource resource) =>
-        resource is KafkaConnector { Spec.Offsets: { } request } connector
-            ? (connector.ConnectKey, connector.ConnectorName, request.Id)
-            : null;
 
     protected override bool IsDeletionProtected(KafkaConnector resource) => resource.Spec.DeletionProtection;
 

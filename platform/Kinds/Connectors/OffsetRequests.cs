@@ -14,11 +14,27 @@ namespace GitOpsKafka.Platform.Kinds.Connectors;
 /// That list decides only on requests without a record: those of earlier releases, and the one that a new resource
 /// skips so that a rebuilt platform starts its connectors. Pure.
 /// </summary>
-public static class OffsetRequests
+public sealed class OffsetRequests() : OperationType(Type)
 {
     public const string Type = "connector-offsets";
 
     private const int MaxRecorded = 100;
+
+    public static OffsetRequests Instance { get; } =
+        new()
+        {
+            IsDeclared = true,
+            IsCancelable = true,
+            RepeatsWrite = true,
+        };
+
+    public override DeclaredRequest? RequestIn(Resource resource) =>
+        resource is KafkaConnector { Spec.Offsets: { } request } connector
+            ? new(connector.ConnectKey, connector.ConnectorName, request.Id)
+            : null;
+
+    public override bool IsRequested(KafkaOperation record, KubeObject live) =>
+        live.At("spec", "offsets")?.Text("id") == record.Spec.Request && IsAwaited(live);
 
     /// <param name="connect">The live resource of the Connect cluster.</param>
     /// <returns>Null if there is no request, or if the Connect cluster is missing or unreadable.</returns>

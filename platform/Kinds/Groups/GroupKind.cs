@@ -14,7 +14,7 @@ using GitOpsKafka.Platform.Tenancy;
 namespace GitOpsKafka.Platform.Kinds.Groups;
 
 /// <summary>The definition of <see cref="KafkaGroup"/>. See decision 0077.</summary>
-public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfiledKind, IOneTimeRequestKind, IHeldKind
+public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfiledKind, IHeldKind
 {
     private GroupKind()
         : base("kafkagroups") { }
@@ -38,6 +38,8 @@ public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfil
             .InAnyNamespace();
 
     public override ImmutableArray<ReferenceField> OtherReferences => [];
+
+    public override ImmutableArray<OperationType> Operations { get; } = [GroupResets.Instance];
 
     public override ScalePaths? Scale => null;
 
@@ -112,11 +114,6 @@ public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfil
         previous is not null && change.Effects.OfType<GroupEffect.ResetGroupOffsets>().Any()
             ? ["whether an earlier reset had the same ID"]
             : [];
-
-    (ResourceKey Parent, string Target, string Request)? IOneTimeRequestKind.RequestIn(Resource resource) =>
-        resource is KafkaGroup { Spec.OffsetReset: { } request } group
-            ? (group.ClusterKey, group.GroupId, request.Id)
-            : null;
 
     protected override bool IsDeletionProtected(KafkaGroup resource) => false;
 

@@ -7,9 +7,19 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Kinds.Groups;
 
 /// <summary>Relates the offset reset of a KafkaGroup to its <see cref="KafkaOperation"/>. Pure.</summary>
-public static class GroupResets
+public sealed class GroupResets() : OperationType(Type)
 {
     public const string Type = "group-reset";
+
+    public static GroupResets Instance { get; } = new() { IsDeclared = true, IsCancelable = true };
+
+    public override DeclaredRequest? RequestIn(Resource resource) =>
+        resource is KafkaGroup { Spec.OffsetReset: { } reset } group
+            ? new(group.ClusterKey, group.GroupId, reset.Id)
+            : null;
+
+    public override bool IsRequested(KafkaOperation record, KubeObject live) =>
+        live.At("spec", "offsetReset")?.Text("id") == record.Spec.Request;
 
     /// <param name="group">A group that has a reset.</param>
     public static OperationRequest RequestOf(KafkaGroup group, string clusterId)

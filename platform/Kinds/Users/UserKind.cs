@@ -55,7 +55,8 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
 
     public override ImmutableArray<string> AllowedAnnotations { get; } = [MetadataKeys.Rotate];
 
-    public override ImmutableArray<OperationType> Operations { get; } = [RotationOperation.Instance];
+    public override ImmutableArray<OperationType> Operations { get; } =
+    [RotationOperation.Instance, UserOperations.Removal, UserOperations.History];
 
     internal override IEnumerable<Rule> Rules =>
         [

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -15,7 +16,7 @@ internal sealed class BannerController(
     DeletionGate gate,
     StatusWriter status,
     NoticeBoards boards,
-    BannerFlasher flasher
+    OperationTracker operations
 ) : DependentController(resources, cache)
 {
     public override string Kind => Banner.KindName;
@@ -64,7 +65,7 @@ internal sealed class BannerController(
             run.RecordOnce(effect);
         }
 
-        if (await flasher.AdvanceAsync(run, cancellationToken) is { } step)
+        if (await BannerFlash.Instance.AdvanceAsync(run, operations, boards, cancellationToken) is { } step)
             return step;
 
         await ReportAsync(run, new Health.Ready("BannerShown", "the banner is on the board"), cancellationToken);

@@ -3,6 +3,7 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -43,6 +44,8 @@ internal sealed class BannerKind() : KindDefinition<Banner>("banners")
     public override ImmutableArray<ResourceType> WatchedTypes => [];
 
     public override ImmutableArray<string> AllowedAnnotations => [];
+
+    public override ImmutableArray<OperationType> Operations { get; } = [BannerFlash.Instance];
 
     internal override IEnumerable<Rule> Rules =>
         [

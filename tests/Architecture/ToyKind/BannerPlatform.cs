@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Observers;
@@ -26,7 +25,6 @@ internal sealed class BannerPlatform() : EmbeddedPlatform(TimeProvider.System)
             .Services.AddSingleton(Boards)
             .AddKindController<BannerController>()
             .AddKindObserver<BannerObserver>()
-            .AddOperation<BannerFlasher>()
             .AddLoop<BannerViewLoop>();
     }
 }

@@ -61,14 +61,18 @@ spec:
               description:
                 description: What the operation does.
                 type: string
+              feature:
+                description: The automatic feature that has made the request.
+                type: string
+                enum:
+                - SelfHealing
+                - VolumeGrowth
+                - Rebalancing
               hash:
                 description: A hash of the parameters of the request.
                 type: string
               history:
                 description: The revoked credentials of a user, as JSON. Only a record of the type user-history has it.
-                type: string
-              parameters:
-                description: The parameters that the type of the operation needs besides the target, as JSON.
                 type: string
               parent:
                 description: The resource of the server, as Kind/namespace/name.
@@ -79,6 +83,10 @@ spec:
               request:
                 description: The ID of the request.
                 type: string
+              requestedAt:
+                description: When a rebalance, a replacement, a growth or a remount was requested.
+                type: string
+                format: date-time
               requestedBy:
                 description: The author of that commit, the field managers of a manual request, or why it is automatic.
                 type: string

@@ -23,9 +23,22 @@ public static class ActionResults
         return finished.OrderBy(record => record.Status.Since).Aggregate(status, Add);
     }
 
+    /// <returns>Null if a user has made the request.</returns>
+    internal static AutomaticAction? ActionOf(KafkaOperationSpec spec) =>
+        spec is { Feature: { } feature, RequestedAt: { } since }
+            ? new AutomaticAction
+            {
+                Feature = feature,
+                State = ActionState.Requested,
+                Action = spec.Description,
+                Reason = spec.RequestedBy ?? "",
+                Since = since,
+            }
+            : null;
+
     private static AutomationStatus Add(AutomationStatus status, KafkaOperation record)
     {
-        if (RequestParameters.Of(record).Action is not { } action)
+        if (ActionOf(record.Spec) is not { } action)
             return status;
         var isCompleted = record.Status.Phase == OperationPhase.Succeeded;
         var result = isCompleted

@@ -33,7 +33,11 @@ public sealed class ClusterRequest : OperationType
 
     /// <param name="describe">Describes the operation for the value of an annotation, or returns null if it is invalid.</param>
     private ClusterRequest(string type, Func<string, string?>? describe = null)
-        : base(type) => _describe = describe ?? (_ => null);
+        : base(type)
+    {
+        _describe = describe ?? (_ => null);
+        IsCancelable = true;
+    }
 
     /// <summary>The target is a <see cref="BalanceRequest"/>.</summary>
     public static ClusterRequest Rebalance { get; } =
@@ -63,8 +67,6 @@ public sealed class ClusterRequest : OperationType
     /// <summary>The path of the only delta of a change that the request has caused.</summary>
     public string Path => $"operation.{Name}";
 
-    public override bool IsCancelable => true;
-
     internal string AnnotationPath => $"metadata.annotations[{Annotation}]";
 
     /// <summary>Returns whether the value of an annotation is a request, and not one that is being removed.</summary>
@@ -83,11 +85,11 @@ public sealed class ClusterRequest : OperationType
         var records = UnfinishedIn(live, observed).ToList();
         var pending = records
             .Where(record => Conclude(record, live, observed) is null && !IsCanceled(record))
-            .Select(record => new PendingRequest(this, record.Spec.Target, RequestParameters.Of(record), record))
+            .Select(record => new PendingRequest(this, record.Spec.Target, record.Spec.RequestedAt, record))
             .ToList();
         return
             pending.Count == 0 && ValueIn(live) is { } value && !records.Exists(record => record.Spec.Target == value)
-            ? [new PendingRequest(this, value, ParametersIn(live), Record: null)]
+            ? [new PendingRequest(this, value, FindRequestTime(live), Record: null)]
             : pending;
     }
 
@@ -98,7 +100,8 @@ public sealed class ClusterRequest : OperationType
             this,
             new DueOperation(value, action.Action)
             {
-                Parameters = new RequestParameters(action.Since, action),
+                RequestedAt = action.Since,
+                Feature = action.Feature,
                 AutomaticReason = action.Reason,
             },
             live,
@@ -112,7 +115,7 @@ public sealed class ClusterRequest : OperationType
             [
                 new DueOperation(value, _describe(value)!)
                 {
-                    Parameters = ParametersIn(live),
+                    RequestedAt = FindRequestTime(live),
                     RequestPath = AnnotationPath,
                 },
             ]
@@ -126,7 +129,7 @@ public sealed class ClusterRequest : OperationType
             return null;
         if (record.IsCancelRequested)
             return StopOf(record);
-        if (RequestParameters.Of(record).Action is not null)
+        if (record.Spec.Feature is not null)
             return value is null ? null : OperationResult.Withdrawn($"the annotation {Annotation} has replaced it");
         if (live.Annotation(Annotation) != Handled)
             return StopOf(record);
@@ -157,15 +160,12 @@ public sealed class ClusterRequest : OperationType
     private IEnumerable<KafkaOperation> UnfinishedIn(KubeObject live, ObservedState observed) =>
         RecordsOf(live, observed).Where(record => !record.IsFinished);
 
-    private RequestParameters ParametersIn(KubeObject live) =>
-        new(
-            DateTimeOffset.TryParse(
-                FieldOwners.LastWriteTime(live, AnnotationPath),
-                CultureInfo.InvariantCulture,
-                out var time
-            )
-                ? time
-                : null,
-            Action: null
-        );
+    private DateTimeOffset? FindRequestTime(KubeObject live) =>
+        DateTimeOffset.TryParse(
+            FieldOwners.LastWriteTime(live, AnnotationPath),
+            CultureInfo.InvariantCulture,
+            out var time
+        )
+            ? time
+            : null;
 }

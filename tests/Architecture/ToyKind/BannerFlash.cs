@@ -6,27 +6,32 @@ using GitOpsKafka.Platform.Operations;
 namespace GitOpsKafka.Tests.Architecture.ToyKind;
 
 /// <summary>An operation that exists only in these tests. It flashes a banner once for each approved ID.</summary>
-internal sealed class BannerFlasher(OperationTracker operations, NoticeBoards boards) : OperationHandler
+internal sealed class BannerFlash() : OperationType("banner-flash")
 {
-    public override string Type => "banner-flash";
+    public static BannerFlash Instance { get; } = new() { IsCancelable = true };
 
     public override bool IsRequested(KafkaOperation record, KubeObject live) =>
         live.At("spec")?.Text("flash") == record.Spec.Request;
 
     /// <returns>Null if nothing is left to do.</returns>
-    public async Task<StepResult?> AdvanceAsync(ChangeRun run, CancellationToken cancellationToken)
+    public async Task<StepResult?> AdvanceAsync(
+        ChangeRun run,
+        OperationTracker operations,
+        NoticeBoards boards,
+        CancellationToken cancellationToken
+    )
     {
         var banner = (Banner)run.Desired.Value;
         if (banner.Spec.Flash is not { } id)
             return null;
 
-        var key = new OperationKey(Type, "board", banner.Metadata.Name, id);
+        var key = new OperationKey(Name, "board", banner.Metadata.Name, id);
         var request = new OperationRequest(key, banner.ClusterKey, $"flash {id}")
         {
             IsRemembered = true,
             ApprovalReason = "a flash distracts the readers",
         };
-        return (await operations.AdvanceAsync(run, this, request, FlashAsync, cancellationToken)).Step;
+        return (await operations.AdvanceAsync(run, request, FlashAsync, cancellationToken)).Step;
 
         async Task<StepResult> FlashAsync(TrackedOperation operation)
         {
