@@ -12,6 +12,7 @@ internal static partial class SuspectedSecrets
     public static bool Contain(string key, string value) =>
         LiteralSecrets.IsLikely(key, value)
         || (SuspiciousKey().IsMatch(key) && LiteralSecrets.HasLiteralPart(value))
+        || MaskedValues.IsMask(key, value)
         || SuspiciousValue().IsMatch(value);
 
     [GeneratedRegex(
@@ -22,9 +23,9 @@ internal static partial class SuspectedSecrets
     )]
     private static partial Regex SuspiciousKey();
 
-    /// <summary>Matches a masked value, a URL with a user or a signature, and a JSON Web Token.</summary>
+    /// <summary>Matches a URL with a user or a signature, and a JSON Web Token.</summary>
     [GeneratedRegex(
-        @"^(\*{4,}|\[hidden\])$|://[^/@\s$]+@|[?&;](sig|signature|token|key)=[^$]|\beyJ[\w-]{8,}\.eyJ",
+        @"://[^/@\s$]+@|[?&;](sig|signature|token|key)=[^$]|\beyJ[\w-]{8,}\.eyJ",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
     )]
     private static partial Regex SuspiciousValue();

@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
@@ -86,7 +87,7 @@ public static class PreservedConfig
             );
         }
 
-        var isMasked = ValuesOf(connector, view).Any(setting => IsMask(setting.Value));
+        var isMasked = ValuesOf(connector, view).Any(setting => MaskedValues.IsMask(setting.Key, setting.Value));
         return isMasked && !ConnectorConfig.ChangedKeys(connector, view).IsEmpty
             ? new BlockReason(
                 PreservedConfigMasked,
@@ -95,10 +96,6 @@ public static class PreservedConfig
             )
             : null;
     }
-
-    /// <summary>Apache Kafka returns every value, but a proxy or a REST extension can mask passwords.</summary>
-    private static bool IsMask(string value) =>
-        value is "[hidden]" || (value.Length >= 3 && value.All(character => character == '*'));
 
     private static IEnumerable<KeyValuePair<string, string>> ValuesOf(KafkaConnector connector, ConnectorView? view) =>
         view?.Config.Where(setting => connector.Preserves(setting.Key)) ?? [];

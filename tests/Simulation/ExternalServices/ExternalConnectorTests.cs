@@ -57,15 +57,17 @@ public sealed class ExternalConnectorTests : ServiceScenario
             Assert.DoesNotContain(Password[..8], reported);
         });
 
-    [Fact]
-    public void Missing_or_masked_preserved_value_blocks_the_write() =>
+    [Theory]
+    [InlineData("********")]
+    [InlineData("••••••••")]
+    public void Missing_or_masked_preserved_value_blocks_the_write(string mask) =>
         Platform.Run(async () =>
         {
             await CommitAsync(Service(Legacy), Connector(Export, Preserved));
             await AssertReasonAsync(Export, "Blocked", "PreservedConfigMissing");
             Assert.Null(await FindAsync(Export));
 
-            await WriteDirectlyAsync("manual", password: "********");
+            await WriteDirectlyAsync("manual", password: mask);
             await Platform.WaitAsync(minutes: 1);
             Assert.Contains("reports a mask", await ConditionAsync(Export, "Blocked"));
             Assert.Equal("manual", (await FindAsync(Export))!.Config["table"]);
