@@ -38,7 +38,10 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         {
             var path = $"{RegistryCalls.PathOf(subject)}/versions/latest";
             if (
-                await calls.RequestAsync($"read subject {subject}", HttpMethod.Get, path, null, cancellationToken)
+                InContextOf(
+                    subject,
+                    await calls.RequestAsync($"read subject {subject}", HttpMethod.Get, path, null, cancellationToken)
+                )
                 is not { } latest
             )
                 return null;
@@ -156,9 +159,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         ReadAsync<StoredSchema?>($"read schema {id}", async () =>
         {
             // Each context of Confluent Schema Registry has its own IDs.
-            var context = subject.StartsWith(":.", StringComparison.Ordinal)
-                ? $"&subject={Uri.EscapeDataString(subject)}"
-                : "";
+            var context = HasContext(subject) ? $"&subject={Uri.EscapeDataString(subject)}" : "";
             var path = $"schemas/ids/{id}?fetchMaxId=true{context}";
             return
                 await calls.RequestAsync($"read schema {id}", HttpMethod.Get, path, null, cancellationToken)
@@ -184,7 +185,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         var operation = $"read version {version} of subject {subject}";
         var path = $"{RegistryCalls.PathOf(subject)}/versions/{version}{query}";
         return ReadAsync<int?>(operation, async () =>
-            (await calls.RequestAsync(operation, HttpMethod.Get, path, null, cancellationToken))
+            InContextOf(subject, await calls.RequestAsync(operation, HttpMethod.Get, path, null, cancellationToken))
                 ?.GetProperty("id")
                 .GetInt32()
         );
@@ -296,13 +297,14 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
             return null;
         try
         {
-            return await calls.RequestAsync(
+            var match = await calls.RequestAsync(
                 $"look up the schema in subject {schema.SubjectName}",
                 HttpMethod.Post,
                 RegistryCalls.PathOf(schema.SubjectName),
                 BodyOf(schema),
                 cancellationToken
             );
+            return InContextOf(schema.SubjectName, match);
         }
         catch (ServerApiException rejection) when (rejection is { IsRejection: true, Code: not null })
         {
@@ -371,6 +373,17 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
             );
         }
     }
+
+    /// <summary>
+    /// Drops a version of another context. Confluent Schema Registry searches all contexts if the default one has no
+    /// match for an unqualified subject.
+    /// </summary>
+    private static JsonElement? InContextOf(string subject, JsonElement? version) =>
+        version is { } found && !HasContext(subject) && HasContext(Optional<string>(found, "subject") ?? subject)
+            ? null
+            : version;
+
+    private static bool HasContext(string subject) => subject.StartsWith(":.", StringComparison.Ordinal);
 
     private static SchemaCompatibility? ParseCompatibility(JsonElement? response) =>
         response is { } config ? Optional<SchemaCompatibility?>(config, "compatibilityLevel") : null;

@@ -73,6 +73,21 @@ public sealed class RegistryClientTests : IDisposable
         Assert.Equal(SchemaCompatibility.None, view.Levels["orders-value"]);
     }
 
+    /// <summary>Confluent Schema Registry falls back to other contexts.</summary>
+    [Fact]
+    public async Task Version_of_another_context_is_not_registered_in_the_subject()
+    {
+        const string Linked = """{"subject":":.linked:orders-value","version":2,"id":7,"schema":"{}"}""";
+        SetVersions("[1]", all: "[1]");
+        SetResponse("POST /subjects/orders-value", 200, Linked);
+        SetResponse("GET /subjects/orders-value/versions/2", 200, Linked);
+        SetResponse("GET /config/orders-value", 200, """{"compatibilityLevel":"NONE"}""");
+        SetResponse("GET /config", 200, """{"compatibilityLevel":"NONE"}""");
+
+        Assert.Equal(SchemaRegistration.None, (await _registry.FindAsync(Subject, default)).Place);
+        Assert.Null(await _registry.FindIdAsync("orders-value", 2, default));
+    }
+
     /// <summary>The responses are those of Apicurio Registry 3.3.3.</summary>
     [Theory]
     [InlineData("NONE", "BACKWARD", "BACKWARD", null)]
