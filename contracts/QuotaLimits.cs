@@ -27,6 +27,9 @@ public sealed record QuotaLimits
     /// </summary>
     public int? ConnectionCreationRate { get; init; }
 
+    /// <summary>Rounds to a double, as Kafka does. It could otherwise never confirm a very large rate.</summary>
+    public static long ToByteRate(decimal bytes) => long.CreateSaturating<double>(long.CreateSaturating(bytes));
+
     /// <summary>Lists the quotas that are set, such as <c>producerByteRate=1000, requestPercentage=50</c>.</summary>
     public override string ToString()
     {

@@ -267,7 +267,7 @@ internal static class UserPlanning
                 ControllerMutationRate = quotas.ControllerMutationRate,
             };
 
-    private static long? ToBytes(Quantity? rate) => rate is null ? null : long.CreateSaturating(rate.Value);
+    private static long? ToBytes(Quantity? rate) => rate is null ? null : QuotaLimits.ToByteRate(rate.Value);
 
     private static ImmutableArray<AclBinding> Sorted(IEnumerable<AclBinding> acls) =>
         [.. acls.OrderBy(acl => acl.ToString(), StringComparer.Ordinal)];

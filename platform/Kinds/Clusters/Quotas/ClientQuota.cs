@@ -87,11 +87,8 @@ public sealed record ClientQuota
 
     private static string? TextOf(QuotaName? name) => name is null ? null : name.Value ?? Default;
 
-    /// <summary>Rounds to a double, as Kafka does. It could otherwise never confirm a very large rate.</summary>
     private static long? ToBytes(ConfigValue? rate) =>
-        Quantity.TryParse(rate?.Text, out var bytes)
-            ? long.CreateSaturating<double>(long.CreateSaturating(bytes.Value))
-            : null;
+        Quantity.TryParse(rate?.Text, out var bytes) ? QuotaLimits.ToByteRate(bytes.Value) : null;
 
     private static ConfigValue? ToQuantity(long? bytes) =>
         bytes is { } rate ? new ConfigValue(Print.Bytes(rate)) : null;

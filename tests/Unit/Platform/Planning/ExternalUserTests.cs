@@ -60,6 +60,16 @@ public sealed class ExternalUserTests
     }
 
     [Fact]
+    public void Quota_that_Kafka_has_rounded_does_not_differ()
+    {
+        var world = new ExternalWorld()
+            .HasUser("checkout", UserView.None with { Quotas = new() { ProducerByteRate = 1_000_000_000_000_000_000 } })
+            .HasInGit(User(""" "quotas":{"producerByteRate":"999999999999999999"} """));
+
+        Assert.Empty(world.Effects());
+    }
+
+    [Fact]
     public void Undeclared_acl_makes_an_adoption_a_takeover_and_is_drift_afterward()
     {
         var world = new ExternalWorld().HasUser("checkout", WithAcls(ReadOrders, Allow(AclOperation.Write, "ledger")));
