@@ -58,7 +58,10 @@ internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
     {
         // FindCoordinator would create the offsets topic, and a preview must write nothing.
         var view = await metadata.ReadAsync([OffsetsTopic], cancellationToken);
-        if (view.Topics.Any(topic => KafkaErrors.IsNoSuchTopic(topic.Error)))
+        if (
+            view.Topics.Any(topic => KafkaErrors.IsNoSuchTopic(topic.Error))
+            && !await IsListedAsync(group, view, cancellationToken)
+        )
             return new GroupPosition(HasMembers: false, new Dictionary<PartitionId, StoredOffset>());
 
         var coordinator = await FindCoordinatorAsync(group, cancellationToken);
@@ -115,6 +118,17 @@ internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
 
         ThrowIfError(request.Operation, new Error(error));
         return true;
+    }
+
+    /// <summary>A hosted service can hide the offsets topic although it has groups.</summary>
+    private async Task<bool> IsListedAsync(string group, MetadataView view, CancellationToken cancellationToken)
+    {
+        var listings = await Task.WhenAll(
+            view.Cluster.Brokers.Select(broker =>
+                calls.RequestAsync(broker, GroupMessages.ListGroups, cancellationToken)
+            )
+        );
+        return listings.Any(groups => groups.Exists(listed => listed.Id == group));
     }
 
     private async Task<BrokerView> FindCoordinatorAsync(string group, CancellationToken cancellationToken) =>

@@ -59,6 +59,10 @@ internal sealed class RewritingProxy : IAsyncDisposable
             [(earlier.ToByteArray(bigEndian: true), current.ToByteArray(bigEndian: true))]
         );
 
+    /// <summary>Makes a broker report that it has no offsets topic, as hosted services do.</summary>
+    public static RewritingProxy WithHiddenOffsetsTopic(string broker) =>
+        new(broker, isAdvertised: true, [("__consumer_offsets"u8.ToArray(), "__consumer_OFFSETS"u8.ToArray())]);
+
     /// <summary>Makes a broker offer only the API versions of an older server.</summary>
     public static RewritingProxy WithVersions(string broker, OfferedVersions versions) =>
         new(broker, isAdvertised: true, [], versions);
