@@ -45,6 +45,7 @@ public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>, IHeldKi
         [
             .. WorkerHeapRules.All,
             .. ConnectGroupRules.All,
+            .. StorageTopicRules.All,
             .. ConnectAccessRules.All,
             .. RestApiRules.All,
             .. WorkerSettingRules.All,

@@ -72,6 +72,7 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
             .. ConnectorFieldRules.All,
             .. ConnectorSecretRules.All,
             .. SinkTopicRules.All,
+            .. SchemaHistoryRules.All,
             .. ConnectorPluginRules.All,
             .. TransformRules.All,
             .. ConnectorLoopRules.All,

@@ -40,6 +40,7 @@ internal static class RuleCases
         .. SchemaRegistryCases.All,
         .. ConnectCases.All,
         .. ConnectorCases.All,
+        .. ConnectStateTopicCases.All,
         .. OffsetRequestCases.All,
         .. MirrorCases.All,
         .. RestProxyCases.All,

@@ -85,6 +85,12 @@ internal static class SchemaRegistryCases
         ),
         Denies(
             "SR-06",
+            Create(OrderValue.WithSchema(Order("""{"name":"total","type":"long","default":"none"}"""))),
+            "spec.schema: Invalid value: Avro: \"Order.total\": the default is not of the type long; correct or remove it",
+            Create(OrderValue.WithSchema(Order("""{"name":"total","type":"long","default":0}""")))
+        ),
+        Denies(
+            "SR-06",
             Create(OrderValue.WithSchema("{\n  \"type\": record\n}")),
             "spec.schema: Invalid value: Avro: line 2: is not valid JSON, or is nested too deeply",
             Create(OrderValue)

@@ -8,12 +8,16 @@ namespace GitOpsKafka.Platform.Kinds.Connect.Rules;
 /// <param name="IsExplicit">False if the name is derived from the group ID.</param>
 internal sealed record StorageTopic(string Field, string Name, bool IsExplicit)
 {
+    private const string ConfigField = "configStorageTopic";
+
     public FieldPath Path => FieldPath.Spec.Field(Field);
+
+    public bool IsForConfig => Field == ConfigField;
 
     /// <summary>Returns the config, offset and status topics, in that order.</summary>
     public static ImmutableArray<StorageTopic> Of(KafkaConnectSpec spec, string group) =>
         [
-            Of("configStorageTopic", spec.ConfigStorageTopic, $"{group}-configs"),
+            Of(ConfigField, spec.ConfigStorageTopic, $"{group}-configs"),
             Of("offsetStorageTopic", spec.OffsetStorageTopic, $"{group}-offsets"),
             Of("statusStorageTopic", spec.StatusStorageTopic, $"{group}-status"),
         ];

@@ -52,5 +52,5 @@ internal static class SchemaTextRules
     /// define them.
     /// </summary>
     private static IEnumerable<string> AvroProblems(AvroSchema schema, bool hasReferences) =>
-        hasReferences ? schema.Problems : schema.Problems.Concat(schema.UndefinedNames);
+        [.. schema.Problems, .. schema.InvalidDefaults, .. hasReferences ? [] : schema.UndefinedNames];
 }

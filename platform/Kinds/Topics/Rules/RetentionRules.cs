@@ -115,9 +115,9 @@ internal static class RetentionRules
             _ => null,
         };
 
-    private static long EffectiveRetentionMs(KafkaTopic topic, KafkaCluster? cluster) =>
+    internal static long EffectiveRetentionMs(KafkaTopic topic, KafkaCluster? cluster) =>
         topic.Settings().Number("retention.ms") ?? cluster.RetentionMs();
 
-    private static long EffectiveRetentionBytes(KafkaTopic topic, KafkaCluster? cluster) =>
+    internal static long EffectiveRetentionBytes(KafkaTopic topic, KafkaCluster? cluster) =>
         topic.Settings().Number("retention.bytes") ?? cluster?.EffectiveNumber("log.retention.bytes") ?? Unlimited;
 }

@@ -41,6 +41,29 @@ public sealed class AvroTests
         );
 
     [Theory]
+    [InlineData("\"int\"", "2147483648", false)]
+    [InlineData("\"long\"", "2147483648", true)]
+    [InlineData("\"long\"", "1.5", false)]
+    [InlineData("\"double\"", "\"NaN\"", true)]
+    [InlineData("\"double\"", "\"none\"", false)]
+    [InlineData("\"boolean\"", "\"false\"", false)]
+    [InlineData("\"string\"", "null", false)]
+    [InlineData("""["string","null"]""", "null", true)]
+    [InlineData("""["null","long"]""", "\"null\"", false)]
+    [InlineData("""{"type":"array","items":"int"}""", "[1]", true)]
+    [InlineData("""{"type":"array","items":"int"}""", "{}", false)]
+    [InlineData("""{"type":"map","values":"int"}""", """{"a":"b"}""", false)]
+    [InlineData("""{"type":"record","name":"Line","fields":[{"name":"id","type":"int"}]}""", "{}", false)]
+    [InlineData("""{"type":"record","name":"Line","fields":[{"name":"id","type":"int","default":1}]}""", "{}", true)]
+    [InlineData("\"shop.Address\"", "{}", true)]
+    public void Default_must_match_its_type(string type, string value, bool isValid)
+    {
+        var schema = AvroReader.Read(Order($$"""{"name":"total","type":{{type}},"default":{{value}} }"""));
+
+        Assert.Equal(isValid, schema.InvalidDefaults.IsEmpty);
+    }
+
+    [Theory]
     [InlineData("\"Strin\"", "undefined name \"Strin\"")]
     [InlineData("{}", "has no type")]
     [InlineData("4", "must be a name, a list or an object")]

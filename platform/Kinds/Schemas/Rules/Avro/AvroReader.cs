@@ -6,8 +6,8 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
 
 /// <summary>
-/// Parses text into an <see cref="AvroSchema"/>. It rejects only what every Avro implementation rejects, because a
-/// schema that the registry accepts must not fail here. Source:
+/// Parses text into an <see cref="AvroSchema"/>. It rejects only what the Java implementation rejects, which
+/// registries and most clients use. Source:
 /// https://avro.apache.org/docs/1.12.0/specification/#schema-declaration.
 /// </summary>
 /// <remarks>The parser of Apache.Avro rejects valid schemas (decision 0037).</remarks>
@@ -40,6 +40,7 @@ internal sealed class AvroReader
 
     private readonly Dictionary<string, AvroType.Named> _types = new(StringComparer.Ordinal);
     private readonly List<(string Location, AvroType.Reference Reference)> _references = [];
+    private readonly List<(string Location, AvroType Type, JsonElement Value)> _defaults = [];
     private readonly List<string> _problems = [];
 
     private AvroReader() { }
@@ -70,6 +71,15 @@ internal sealed class AvroReader
         var schema = new AvroSchema(root, _types, [.. _problems], []);
         return schema with
         {
+            InvalidDefaults =
+            [
+                .. from entry in _defaults
+                where _problems.Count == 0 && !schema.Accepts(entry.Type, entry.Value)
+                select WithLocation(
+                    entry.Location,
+                    $"the default is not of the type {entry.Type.Name}; correct or remove it"
+                ),
+            ],
             UndefinedNames =
             [
                 .. _references
@@ -186,7 +196,10 @@ internal sealed class AvroReader
         var type = json.TryGetProperty("type", out var found)
             ? ReadType(found, record[..Math.Max(record.LastIndexOf('.'), 0)], location)
             : AddProblem(location, "has no type");
-        return new AvroField(name, GetStrings(json, "aliases"), type, json.TryGetProperty("default", out _));
+        var hasDefault = json.TryGetProperty("default", out var value);
+        if (hasDefault)
+            _defaults.Add((location, type, value));
+        return new AvroField(name, GetStrings(json, "aliases"), type, hasDefault);
     }
 
     private AvroType.Enumeration ReadEnum(JsonElement json, string name, ImmutableArray<string> aliases)

@@ -17,6 +17,9 @@ internal sealed record AvroSchema(
     ImmutableArray<string> UndefinedNames
 )
 {
+    /// <summary>A message for each default that does not match its field. The other properties stay reliable.</summary>
+    public ImmutableArray<string> InvalidDefaults { get; init; } = [];
+
     /// <summary>
     /// Resolves a reference to the type that it names. Returns the reference itself if the schema does not define that
     /// type.

@@ -1,0 +1,57 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Topics.Rules;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
+
+/// <summary>CT-17: validates a KafkaTopic that declares the schema history of a Debezium connector.</summary>
+internal static class SchemaHistoryRules
+{
+    /// <summary>The second key is that of Debezium 1.</summary>
+    private static readonly ResourceIndex<KafkaConnector> ByHistoryTopic = new(connector =>
+        connector.Settings().Text("schema.history.internal.kafka.topic")
+        ?? connector.Settings().Text("database.history.kafka.topic")
+        ?? ""
+    );
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaTopic>(
+            "CT-17",
+            Severity.Deny,
+            "The schema history of a Debezium connector has one partition, and keeps all its records",
+            "The connector reads the whole history in order at each start, and cannot continue without it.",
+            CheckTopic
+        ),
+    ];
+
+    private static IEnumerable<Finding> CheckTopic(KafkaTopic topic, RuleInput input)
+    {
+        if (topic.TryClusterKey() is not { Kind: KafkaCluster.KindName } key || string.IsNullOrEmpty(topic.TopicName))
+            yield break;
+
+        var connector = input
+            .Related.FindByIndex(ByHistoryTopic, key.Namespace, topic.TopicName)
+            .FirstOrDefault(other => input.Related.ConnectOf(other)?.Spec.ClusterRef?.Name == key.Name);
+        if (connector is null)
+            yield break;
+
+        var cluster = input.Related.ClusterOf(topic);
+        var reason =
+            $"because KafkaConnector {connector.Metadata.Name} stores its schema history in topic "
+            + Print.Value(topic.TopicName);
+        if (TopicSize.Partitions(topic, input) is { Value: not 1 })
+            yield return Finding.Forbidden(FieldPath.Spec.Field("partitions"), $"must be 1, {reason}");
+        if (CleanupPolicy.IncludesCompact(topic, cluster))
+            yield return Finding.Forbidden(Settings.Path(CleanupPolicy.Key), $"must be delete, {reason}");
+        if (IsLimited(RetentionRules.EffectiveRetentionMs(topic, cluster)))
+            yield return Finding.Forbidden(Settings.Path("retention.ms"), $"must be -1, {reason}");
+        if (IsLimited(RetentionRules.EffectiveRetentionBytes(topic, cluster)))
+            yield return Finding.Forbidden(Settings.Path("retention.bytes"), $"must be -1, {reason}");
+    }
+
+    /// <summary>Debezium itself creates the topic with the largest value.</summary>
+    private static bool IsLimited(long retention) => retention is >= 0 and not long.MaxValue;
+}
