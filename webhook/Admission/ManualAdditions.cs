@@ -1,3 +1,4 @@
+using System.Text.Json;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
@@ -15,6 +16,8 @@ internal static class ManualAdditions
         if (
             request is not { Operation: Operation.Update, IsDryRun: false }
             || !ManualFields.IsKubectl(request.FieldManager)
+            || !HasName(request.OldObject)
+            || !HasName(request.Object)
         )
             return null;
 
@@ -33,4 +36,8 @@ internal static class ManualAdditions
             $"Git manages this resource, so {string.Join(", ", paths)} would never be applied; commit it instead"
         );
     }
+
+    /// <summary>Only a client other than the API server can omit the name.</summary>
+    private static bool HasName(JsonElement resource) =>
+        resource.At("metadata", "name")?.ValueKind == JsonValueKind.String;
 }
