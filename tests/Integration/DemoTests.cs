@@ -41,7 +41,7 @@ public sealed class DemoTests(ITestOutputHelper output)
         string[] expected =
         [
             $"{Push} requested( (?!observed)[a-z]+)+ ✔",
-            $"{Push} requested started( progressed)* decided applied ✔",
+            $"{Push} {Change} ✔",
             $"{Push} {Change} requested started( confirmed)+ decided applied ✔ ✔ ✔",
             "✔",
             $"push rejected ✔ {Push} {Change} ✔",

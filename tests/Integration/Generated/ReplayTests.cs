@@ -1,6 +1,7 @@
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Generated;
 using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Generated;
@@ -48,6 +49,7 @@ public sealed class ReplayTests(ReplayServers servers, ITestOutputHelper output)
         int externalBrokers = ExternalHosts.Brokers
     )
     {
+        history = WithFirstHead(history);
         var required = RequiredServers.Of(history);
         required.ExternalBrokers = externalBrokers;
         var isModern = seed % 2 == 0;
@@ -68,5 +70,16 @@ public sealed class ReplayTests(ReplayServers servers, ITestOutputHelper output)
             $"{string.Join('\n', failures)}\nThe logs are in {artifacts}. "
                 + $"Replay: GITOPSKAFKA_SEED={seed} ./test.sh integration --filter {nameof(ReplayTests)}"
         );
+    }
+
+    /// <summary>A reconciler counts no approval in the first commit that it reads, so another one must precede it.</summary>
+    private static GeneratedHistory WithFirstHead(GeneratedHistory history)
+    {
+        var files = history.Steps[0].Files;
+        if (!files.Values.Any(text => text.Contains(ThrowawayApprovals.Value, StringComparison.Ordinal)))
+            return history;
+
+        var readme = new HistoryStep("add a README", files.Clear().Add("README.md", "Our Kafka platform\n"));
+        return history with { Steps = [readme, .. history.Steps] };
     }
 }

@@ -57,7 +57,7 @@ public sealed class RepositoryDemoTests(ITestOutputHelper output)
         var entries = demo.ListEntries();
         await demo.StartAsync();
         await demo.WaitForAsync(Ready + "3 resources");
-        Assert.Equal(entries, demo.ListEntries());
+        AssertUntouched();
 
         demo.Write("topics/refunds.yaml", DemoKubectl.Topic("refunds", 3));
         var good = demo.Commit();
@@ -81,7 +81,15 @@ public sealed class RepositoryDemoTests(ITestOutputHelper output)
         AssertEvent("admission.denied", "invoices");
         Assert.Matches("(?s)passed +admission.*failed +git", (await demo.CliAsync("check")).Output);
         await demo.StopAsync();
-        Assert.Equal(entries, demo.ListEntries());
+        AssertUntouched();
+
+        // A comparison of collections would cut off the paths.
+        void AssertUntouched()
+        {
+            var now = demo.ListEntries();
+            var differences = entries.Except(now).Concat(now.Except(entries)).ToList();
+            Assert.True(differences.Count == 0, string.Join('\n', differences));
+        }
 
         void AssertEvent(string type, string text) =>
             Assert.Contains(events, line => Regex.IsMatch(line, type) && Regex.IsMatch(line, text));
