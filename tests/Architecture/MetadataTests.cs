@@ -26,7 +26,6 @@ public sealed partial class MetadataTests
     [
         // On resources, written with the manifest.
         .. Keys("applied-spec change changed-in commit desired-hash file sequence taken-from"),
-        "setup.gitopskafka.io/config-map-version",
         "setup.gitopskafka.io/defaults-hash",
         // On resources and records, written by the webhook.
         .. Keys("approved-by canceled-by"),

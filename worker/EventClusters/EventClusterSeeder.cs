@@ -1,9 +1,8 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Worker.Setup;
 
 namespace GitOpsKafka.Worker.EventClusters;
 
@@ -18,11 +17,6 @@ internal sealed partial class EventClusterSeeder(
     ILogger<EventClusterSeeder> logger
 )
 {
-    /// <summary>
-    /// The hash of the defaults that were last applied. Rule GEN-13 reserves the prefix <c>gitopskafka.io/</c>.
-    /// </summary>
-    internal const string HashAnnotation = "setup.gitopskafka.io/defaults-hash";
-
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
 
@@ -46,7 +40,9 @@ internal sealed partial class EventClusterSeeder(
     {
         try
         {
-            await SeedAsync(defaults, cancellationToken);
+            var manifest = defaults.Manifest;
+            if (await InstallationSetup.SeedAsync(kubernetes, manifest, defaults.Hash, Apply, cancellationToken))
+                LogSeeded(defaults.Key);
             _lastErrors.Remove(defaults.Key);
         }
         catch (KubernetesApiException failure)
@@ -55,26 +51,6 @@ internal sealed partial class EventClusterSeeder(
                 LogSeedFailed(defaults.Key, failure.Message);
             _lastErrors[defaults.Key] = failure.Message;
         }
-    }
-
-    /// <summary>
-    /// Applies a resource if it is missing or its defaults have changed, so a manual change lasts until they change. A
-    /// resource that a source manages is left to that source.
-    /// </summary>
-    private async Task SeedAsync(DesiredResource defaults, CancellationToken cancellationToken)
-    {
-        var live = await kubernetes.GetAsync(defaults.Manifest.Key, cancellationToken);
-        if (live is not null && (live.IsTerminating || !UnmanagedResources.IsUnmanaged(live)))
-            return;
-        if (live?.Annotation(HashAnnotation) == defaults.Hash)
-            return;
-        InstallationObjects.RequireReplaceable(live, defaults.Manifest);
-        var json = defaults.Manifest.ToNode();
-        json["metadata"]!["annotations"] = new JsonObject { [HashAnnotation] = defaults.Hash };
-        // The precondition keeps this write from replacing a manifest that was just applied from Git.
-        var desired = Preconditions.Require(KubeObject.Of(defaults.Manifest.Key.Type, json), live);
-        await kubernetes.ApplyAsync(desired, Apply, cancellationToken);
-        LogSeeded(defaults.Key);
     }
 
     [LoggerMessage(2400, LogLevel.Information, "Applied the default configuration of {ResourceKey}")]

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Options;
@@ -16,10 +17,10 @@ namespace GitOpsKafka.Worker.Setup;
 internal sealed class InstallationSetup(IKubernetesApi kubernetes, IOptions<SetupOptions> options)
 {
     /// <summary>
-    /// The version of the ConfigMap from which a GitSource was last applied. Rule GEN-13 reserves the prefix
+    /// The hash of the input from which a resource was last applied. Rule GEN-13 reserves the prefix
     /// <c>gitopskafka.io/</c> on resources.
     /// </summary>
-    private const string VersionAnnotation = "setup.gitopskafka.io/config-map-version";
+    private const string HashAnnotation = "setup.gitopskafka.io/defaults-hash";
 
     private static readonly ApplyOptions Apply = new(MetadataKeys.SetupManager);
 
@@ -37,8 +38,8 @@ internal sealed class InstallationSetup(IKubernetesApi kubernetes, IOptions<Setu
     }
 
     /// <summary>
-    /// Applies the GitSource if it is missing or its ConfigMap has changed. As with other objects of a Helm release, a
-    /// manual change lasts until the release changes. A GitSource that a repository manages is left to that repository.
+    /// Applies the GitSource with <see cref="SeedAsync"/>. As with other objects of a Helm release, a manual
+    /// change lasts until the release changes, so the input is the version of the ConfigMap.
     /// </summary>
     /// <returns>The key of the GitSource if it was applied; otherwise null.</returns>
     /// <exception cref="KubernetesApiException">The API server did not respond, or rejected a request.</exception>
@@ -49,14 +50,36 @@ internal sealed class InstallationSetup(IKubernetesApi kubernetes, IOptions<Setu
         var configMap = await kubernetes.GetAsync(key, cancellationToken)
             ?? throw new FormatException($"{key} does not exist; create it, or remove Setup:SourceConfigMap");
         var desired = RenderSource(configMap);
-        var live = await kubernetes.GetAsync(desired.Key, cancellationToken);
-        if (live?.Label(MetadataKeys.Source) is not null)
-            return null;
-        if (live?.Annotation(VersionAnnotation) == desired.Annotation(VersionAnnotation))
-            return null;
-        InstallationObjects.RequireReplaceable(live, desired);
-        await kubernetes.ApplyAsync(Preconditions.Pin(desired, live), Apply, cancellationToken);
-        return desired.Key;
+        var hash = TextHash.Of($"{configMap.Uid}/{configMap.ResourceVersion}");
+        return await SeedAsync(kubernetes, desired, hash, Apply, cancellationToken) ? desired.Key : null;
+    }
+
+    /// <summary>
+    /// Applies a resource of the installation if it is missing or the hash of its input has changed, so a manual change
+    /// lasts until then. A resource that a source manages is left to that source.
+    /// </summary>
+    /// <returns>Whether the resource was applied.</returns>
+    /// <exception cref="KubernetesApiException">The resource is foreign, or a request failed.</exception>
+    public static async Task<bool> SeedAsync(
+        IKubernetesApi api,
+        KubeObject defaults,
+        string hash,
+        ApplyOptions apply,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = await api.GetAsync(defaults.Key, cancellationToken);
+        if (live is not null && (live.IsTerminating || !UnmanagedResources.IsUnmanaged(live)))
+            return false;
+        if (live?.Annotation(HashAnnotation) == hash)
+            return false;
+        InstallationObjects.RequireReplaceable(live, defaults);
+        var json = defaults.ToNode();
+        json["metadata"]!["annotations"] = new JsonObject { [HashAnnotation] = hash };
+        // The precondition keeps this write from replacing a manifest that was just applied from Git.
+        var desired = Preconditions.Require(KubeObject.Of(defaults.Key.Type, json), live);
+        await api.ApplyAsync(desired, apply, cancellationToken);
+        return true;
     }
 
     private static KubeObject RenderSource(KubeObject configMap)
@@ -72,7 +95,6 @@ internal sealed class InstallationSetup(IKubernetesApi kubernetes, IOptions<Setu
         {
             ["name"] = ReadKey(configMap, "name"),
             ["namespace"] = configMap.Key.Namespace,
-            ["annotations"] = new JsonObject { [VersionAnnotation] = configMap.ResourceVersion },
             // Kubernetes deletes the GitSource with the ConfigMap. The resources of a deleted GitSource keep running.
             ["ownerReferences"] = new JsonArray(owner),
         };

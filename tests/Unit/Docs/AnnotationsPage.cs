@@ -376,7 +376,7 @@ internal static class AnnotationsPage
         );
         page.AddTable(["Annotation", "Object", "Description"], Records.Select(Row));
         page.Add(
-            "Annotations with the prefix `setup.gitopskafka.io/` record the input from which a worker created a resource "
+            "`setup.gitopskafka.io/defaults-hash` identifies the input from which a worker created a resource "
                 + "of the installation. `hooks.gitopskafka.io/push` on a Lease passes a push to the leading reconciler."
         );
         page.Add("## Labels");

@@ -62,6 +62,26 @@ public sealed class InstallationSetupTests
     }
 
     [Fact]
+    public async Task Source_that_an_earlier_release_created_is_applied_once()
+    {
+        const string Earlier = "setup.gitopskafka.io/config-map-version";
+        var metadata = new JsonObject
+        {
+            ["name"] = Source.Name,
+            ["annotations"] = new JsonObject { [Earlier] = "7" },
+        };
+        var spec = new JsonObject { ["url"] = SecondUrl };
+        await ApplyAsync(ResourceKinds.Sources, metadata, "spec", spec, MetadataKeys.SetupManager);
+        await ApplyConfigMapAsync(SpecOf(FirstUrl));
+
+        Assert.Equal(Source, await _setup.ApplySourceAsync(ConfigMap, default));
+
+        Assert.Equal(FirstUrl, await GetUrlAsync());
+        Assert.Null((await _api.GetAsync(Source, default))!.Annotation(Earlier));
+        Assert.Null(await _setup.ApplySourceAsync(ConfigMap, default));
+    }
+
+    [Fact]
     public async Task Missing_or_invalid_ConfigMap_is_reported()
     {
         var missing = await Assert.ThrowsAsync<FormatException>(() => _setup.ApplySourceAsync(ConfigMap, default));
@@ -92,7 +112,13 @@ public sealed class InstallationSetupTests
             new JsonObject { ["url"] = url }
         );
 
-    private Task<KubeObject> ApplyAsync(ResourceType type, JsonObject metadata, string field, JsonObject value)
+    private Task<KubeObject> ApplyAsync(
+        ResourceType type,
+        JsonObject metadata,
+        string field,
+        JsonObject value,
+        string manager = "kubectl"
+    )
     {
         metadata["namespace"] = Source.Namespace;
         var json = new JsonObject
@@ -102,6 +128,6 @@ public sealed class InstallationSetupTests
             ["metadata"] = metadata,
             [field] = value,
         };
-        return _api.ApplyAsync(KubeObject.Of(type, json), new ApplyOptions("kubectl"), default);
+        return _api.ApplyAsync(KubeObject.Of(type, json), new ApplyOptions(manager), default);
     }
 }
