@@ -24,24 +24,29 @@ public sealed partial class MetadataTests
 
     private static readonly string[] InternalAnnotations =
     [
-        // On resources, written with the manifest.
+        // They describe the manifest of a resource, and a status cannot change in the same write.
         .. Keys("applied-spec change changed-in commit desired-hash file sequence taken-from"),
         "setup.gitopskafka.io/defaults-hash",
-        // On resources and records, written by the webhook.
+        // Only the webhook knows the user, and it can change only the object in the request.
         .. Keys("approved-by canceled-by"),
-        // On clusters.
+        // They must survive a restore of a cluster without its status, because they say what to finish or to remove.
         .. Keys("quotas scaling security"),
-        // On Secrets.
+        // They change in the same write as the credential, the CA or the owner of a Secret.
         .. Keys("ca-generation ca-rotated-for ca-trusted-since"),
         .. Keys("listener-revisions password-revision previous-user-name retained-for rotated-at"),
-        // On pods.
-        .. Keys("advertised config-hash host-addresses internal-principals log-levels rack stranded version"),
-        // On volumes.
+        // The pod reads them.
+        .. Keys("advertised rack"),
+        // They say what one pod runs with, and end with that pod.
+        .. Keys("config-hash internal-principals log-levels version"),
+        // The planner needs these facts about Nodes and PersistentVolumes, which only the worker may read.
+        .. Keys("host-addresses stranded"),
+        // They stay with a volume, which can outlast its cluster and the records of its operations.
         .. Keys("cluster-id former-reclaim-policy grown-offline retained-config"),
-        // On other generated objects.
-        .. Keys("admission-mutations detached-pods migration pending-config pool-spec rejected-config"),
-        .. Keys("removed-volumes retiring-volumes"),
-        // On the objects of the installation.
+        // They change in the same write as a generated object, and keep what the spec no longer has or never had.
+        .. Keys("admission-mutations detached-pods migration pool-spec removed-volumes retiring-volumes"),
+        // They say how the running servers relate to the generated configuration, which the objects cannot show.
+        .. Keys("pending-config rejected-config"),
+        // They pass facts between processes on objects that have no status.
         .. Keys("run-by run-heartbeat"),
         "hooks.gitopskafka.io/push",
     ];
