@@ -124,7 +124,7 @@ public sealed class UpgradeTests
         });
         var restarts = changes.SelectMany(change => change.Effects).OfType<ClusterEffect.RestartNodes>();
         var nodes = objects[ResourceType.Pods]
-            .Where(pod => IsKafkaNode(pod) || (IsProxy(pod) && !HasAcks(pod)))
+            .Where(pod => IsKafkaNode(pod) || IsConnectWorker(pod) || (IsProxy(pod) && !HasAcks(pod)))
             .Select(pod => pod.Key.Name);
         Assert.Equal(nodes.Order(), restarts.SelectMany(restart => restart.Pods).Order());
     }
@@ -155,9 +155,15 @@ public sealed class UpgradeTests
         var nodes = recorded.Where(live => live.Key.Type == ResourceType.Pods && IsKafkaNode(live)).ToList();
         var jobs = recorded.Where(live => live.Key.Type == ResourceType.Pods && RunsWorkerImage(live));
         var proxies = recorded.Where(live => live.Key.Type == ResourceType.Pods && IsProxy(live) && !HasAcks(live));
+        var workers = recorded.Where(live => live.Key.Type == ResourceType.Pods && IsConnectWorker(live));
         string[] names =
         [
-            .. nodes.Concat(jobs).Concat(proxies).Select(pod => pod.Key.Name).Order(StringComparer.Ordinal),
+            .. nodes
+                .Concat(jobs)
+                .Concat(proxies)
+                .Concat(workers)
+                .Select(pod => pod.Key.Name)
+                .Order(StringComparer.Ordinal),
         ];
 
         await platform.StartAsync(release.HasInstallation);
@@ -262,6 +268,10 @@ public sealed class UpgradeTests
     private static bool RunsWorkerImage(KubeObject live) =>
         live.Label(MetadataKeys.Cluster)?.Split('.') is ["backup" or "restore", _, ..];
 
+    /// <summary>The start script of a Connect worker has changed since each recorded release.</summary>
+    private static bool IsConnectWorker(KubeObject live) =>
+        live.Label(MetadataKeys.Cluster)?.Split('.') is ["connect", _, ..];
+
     private static bool IsProxy(KubeObject live) => live.Label(MetadataKeys.Cluster)?.Split('.') is ["proxy", _, ..];
 
     /// <summary>A proxy of the first release restarts, because it lacks the default <c>acks=all</c>.</summary>
@@ -288,7 +298,7 @@ public sealed class UpgradeTests
             return $"{live.Key} {live.Uid} {live.IsTerminating} {string.Join(' ', files.Order(StringComparer.Ordinal))}";
         }
 
-        var mayRestart = IsKafkaNode(live) || RunsWorkerImage(live) || IsProxy(live);
+        var mayRestart = IsKafkaNode(live) || RunsWorkerImage(live) || IsProxy(live) || IsConnectWorker(live);
         if (mayRestart && live.Key.Type == ResourceType.Pods)
             return $"{live.Key}";
         var isRendered =

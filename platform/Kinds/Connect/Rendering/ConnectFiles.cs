@@ -14,16 +14,10 @@ internal static class ConnectFiles
     public static Dictionary<string, string> Render(ConnectIdentity identity)
     {
         var logging = NodeLogging.ForVersion(identity.Version, identity.Connect.Spec.Logging);
-        var script = ConnectScript.Start(
-            identity.HasMetrics,
-            HasPassword(identity),
-            identity.Connect.Spec.Jvm,
-            identity.ClassPathPlugins
-        );
         var files = new Dictionary<string, string>(StringComparer.Ordinal)
         {
             [ConnectSettings.File] = WorkerProperties(ConnectSettings.Build(identity)),
-            [ConfigFiles.StartFile] = JmxExporter.AddDownload(script, identity.Connect.Spec.Metrics),
+            [ConfigFiles.StartFile] = JmxExporter.AddDownload(StartScript(identity), identity.Connect.Spec.Metrics),
             [JavaSecurity.File] = JavaSecurity.Text,
             [logging.File] = logging.Text,
         };
@@ -55,7 +49,8 @@ internal static class ConnectFiles
         files[ConnectSettings.File] = ServerProperties.Serialize(
             ConnectSettings.Build(identity).Where(setting => ConnectSettings.RequiresRestart(setting.Key))
         );
-        files[ConfigFiles.StartFile] = ConnectScript.ForConfigHash(identity.HasMetrics, identity.ClassPathPlugins);
+        // Only a starting worker downloads the exporter, so the download restarts nothing.
+        files[ConfigFiles.StartFile] = StartScript(identity);
         files.Remove(JmxExporter.File);
         var logging = NodeLogging.ForConfigHash(identity.Version, identity.Connect.Spec.Logging);
         files[logging.File] = logging.Text;
@@ -75,8 +70,8 @@ internal static class ConnectFiles
         return CanonicalJson.Hash(JsonSerializer.SerializeToElement(files))[..16];
     }
 
-    private static bool HasPassword(ConnectIdentity identity) =>
-        identity.Connect.Spec.Authentication?.Password is not null;
+    private static string StartScript(ConnectIdentity identity) =>
+        ConnectScript.Start(identity.HasMetrics, identity.Connect.Spec.Jvm, identity.ClassPathPlugins);
 
     private static string WorkerProperties(IEnumerable<KeyValuePair<string, string>> settings) =>
         PropertiesTemplate.Render(settings, ["@POD@"], "rest.advertised.host.name");

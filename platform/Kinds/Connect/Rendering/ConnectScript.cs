@@ -40,40 +40,12 @@ internal static class ConnectScript
     /// Returns the start script. Connect does not pass its own connection settings to connectors, so the script repeats
     /// them under the prefix of each client.
     /// </summary>
-    public static string Start(
-        bool hasMetrics,
-        bool hasPassword,
-        JvmOptions? jvm = null,
-        IEnumerable<PluginImage>? classPath = null
-    )
-    {
-        var settings = hasPassword ? Settings.Replace(AsciiPassword, Password, StringComparison.Ordinal) : Settings;
-        return settings
-            + PluginImages.Script(classPath ?? [])
-            + JvmArguments.Script(jvm)
-            + (hasMetrics ? JmxExporter.Script : "")
-            + Serve;
-    }
-
-    /// <summary>
-    /// Returns the script for the configuration hash. It omits the fixes that running workers do not need (the line
-    /// break between key and certificate, and the password encoding), so that no worker restarts for them.
-    /// </summary>
-    public static string ForConfigHash(bool hasMetrics, IEnumerable<PluginImage> classPath) =>
-        Start(hasMetrics, hasPassword: false, classPath: classPath)
-            .Replace(
-                "echo | cat /etc/kafka-certs/user.key - ",
-                "cat /etc/kafka-certs/user.key ",
-                StringComparison.Ordinal
-            );
-
-    /// <summary>
-    /// The line that <see cref="Password"/> replaces. It never runs in workers without a password, and stays in their
-    /// script so that their ConfigMap does not change.
-    /// </summary>
-    private const string AsciiPassword = """
-            password=$(sed -e 's/["\\]/\\&/g' -e 's/\\/\\\\/g' -e 's/[\\&|]/\\&/g' /etc/kafka-certs/password)
-        """;
+    public static string Start(bool hasMetrics, JvmOptions? jvm, IEnumerable<PluginImage> classPath) =>
+        Settings
+        + PluginImages.Script(classPath)
+        + JvmArguments.Script(jvm)
+        + (hasMetrics ? JmxExporter.Script : "")
+        + Serve;
 
     /// <summary>
     /// Encodes the password for its three readers. Java reads the file as ISO 8859-1, so every character becomes a
@@ -113,7 +85,7 @@ internal static class ConnectScript
             password=$(utf8 $bytes) || password=$(for byte in $bytes; do character $byte; done)
         """;
 
-    private const string Settings = """
+    private const string Settings = $$"""
         #!/bin/sh
         set -eu
         umask 077
@@ -121,7 +93,7 @@ internal static class ConnectScript
         if [ ! -f $client ]; then
           password=''
           if [ -f /etc/kafka-certs/password ]; then
-            password=$(sed -e 's/["\\]/\\&/g' -e 's/\\/\\\\/g' -e 's/[\\&|]/\\&/g' /etc/kafka-certs/password)
+        {{Password}}
           fi
           client=/run/kafka/client.properties
           sed "s|@PASSWORD@|$password|" /etc/kafka-config/client.properties > $client
