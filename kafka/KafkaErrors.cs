@@ -64,8 +64,8 @@ internal static class KafkaErrors
 
     /// <summary>Converts a Kafka error to an exception.</summary>
     /// <param name="operation">The operation that failed, such as <c>create topic orders</c>.</param>
-    public static ServerApiException ToException(string operation, Error error, Exception? inner = null) =>
-        new(IsRejection(error.Code), Describe(operation, error.Code, error.Reason), inner)
+    public static ServerApiException ToException(string operation, Error error) =>
+        new(IsRejection(error.Code), Describe(operation, error.Code, error.Reason))
         {
             Code = (int)error.Code,
             Operation = operation,

@@ -30,7 +30,6 @@ public sealed class ChangeDelivery
     {
         _bytes = record.Bytes;
         _envelope = envelope;
-        Partition = record.Partition;
         Offset = record.Offset;
         Lane = LaneKey.Of(envelope.Data);
         _isDeletion = envelope.Data is PlatformEvent.ChangeRequested { Operation: ChangeOperation.Delete };
@@ -41,8 +40,6 @@ public sealed class ChangeDelivery
 
     /// <summary>The event. After <see cref="ReleaseEnvelope"/>, the first access decodes it again.</summary>
     public EventEnvelope Envelope => _envelope ??= ((DecodedEvent.Known)EventCodec.Decode(_bytes)).Envelope;
-
-    public int Partition { get; }
 
     public long Offset { get; }
 

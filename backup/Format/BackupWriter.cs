@@ -104,7 +104,7 @@ internal sealed class BackupWriter
         if (checkpoint.Packs.Any(pack => ObjectKeys.SequenceOfPack(pack.Key) != checkpoint.Sequence))
             throw new ArgumentException("A pack was written for another checkpoint.", nameof(checkpoint));
 
-        var blocks = Segment.Of(_repository, checkpoint).ReadEntriesAsync(topicIds: null, cancellationToken);
+        var blocks = Segment.Of(_repository, checkpoint).ReadEntriesAsync(cancellationToken);
         await foreach (var block in blocks)
         {
             // Readers ignore a history that the checkpoint omits, such as that of a topic deleted during the round.

@@ -24,7 +24,7 @@ internal sealed class CatalogBuilder(BackupRepository repository)
     /// <summary>Adds the segment of the next checkpoint. It adds nothing if it fails.</summary>
     public async Task AddAsync(Segment segment, CancellationToken cancellationToken)
     {
-        var entries = await segment.ReadEntriesAsync(topicIds: null, cancellationToken).ToListAsync(cancellationToken);
+        var entries = await segment.ReadEntriesAsync(cancellationToken).ToListAsync(cancellationToken);
         var ordinals = new Dictionary<string, int>();
         foreach (var pack in segment.Packs)
         {

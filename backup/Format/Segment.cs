@@ -147,28 +147,26 @@ internal sealed class Segment
     }
 
     /// <summary>Yields the entries in the order of the packs and of the blocks in them.</summary>
-    /// <param name="topicIds">The topics to include, or null for all.</param>
     public async IAsyncEnumerable<BlockEntry> ReadEntriesAsync(
-        IReadOnlySet<string>? topicIds,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
         if (IsCatalog)
         {
-            foreach (var entry in await ReadSectionsAsync(topicIds, (_, error) => throw error, cancellationToken))
+            foreach (var entry in await ReadSectionsAsync(topicIds: null, (_, error) => throw error, cancellationToken))
                 yield return entry;
             yield break;
         }
 
         var indexes = Prefetch.SelectAsync(
-            Packs.Where(pack => topicIds is null || pack.TopicIds.Any(topicIds.Contains)).ToAsyncEnumerable(),
+            Packs.ToAsyncEnumerable(),
             IndexesInFlight,
             (pack, token) => PackIndex.ReadAsync(_repository, pack, token),
             cancellationToken
         );
         await foreach (var entries in indexes)
         {
-            foreach (var entry in entries.Where(entry => topicIds?.Contains(entry.History.TopicId) != false))
+            foreach (var entry in entries)
                 yield return entry;
         }
     }

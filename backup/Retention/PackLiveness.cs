@@ -44,7 +44,7 @@ internal sealed class PackLiveness
 
         var live = new HashSet<string>();
         var witnesses = new Dictionary<HistoryKey, long>();
-        await foreach (var block in segment.ReadEntriesAsync(topicIds: null, cancellationToken))
+        await foreach (var block in segment.ReadEntriesAsync(cancellationToken))
         {
             // A history's blocks ascend, so its first witness is also the first to expire.
             if (retained.Contains(block) && live.Add(block.PackKey))

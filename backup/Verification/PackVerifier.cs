@@ -101,7 +101,7 @@ internal sealed class PackVerifier(
         try
         {
             return await segment
-                .ReadEntriesAsync(topicIds: null, cancellationToken)
+                .ReadEntriesAsync(cancellationToken)
                 .Where(retained.Contains)
                 .ToLookupAsync(entry => entry.PackKey, cancellationToken: cancellationToken);
         }

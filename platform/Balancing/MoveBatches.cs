@@ -77,8 +77,6 @@ public sealed record BatchLimits(int Moves, long BytesPerBroker);
 /// <param name="Moves">Never empty. Either all moves copy data or none does.</param>
 public sealed record MoveBatch(ImmutableArray<PartitionMove> Moves)
 {
-    public long Bytes => Moves.Sum(move => move.Bytes);
-
     /// <summary>Returns the moves that started, given the errors that Kafka returned for the batch.</summary>
     public ImmutableArray<PartitionMove> ExceptFailed(ImmutableArray<PartitionError> errors) =>
         [

@@ -12,7 +12,6 @@ public sealed class SimulatedNodes
 {
     private readonly SimulatedKubernetes _api;
     private readonly TimeProvider _clock;
-    private readonly Kubelet _kubelet;
     private readonly StatefulSetController _controller;
     private readonly VolumeController _volumes;
 
@@ -20,40 +19,18 @@ public sealed class SimulatedNodes
     public SimulatedNodes(SimulatedKubernetes api, TimeProvider clock, Random random, NodeTiming? timing = null)
     {
         (_api, _clock) = (api, clock);
-        _kubelet = new Kubelet(api, clock, timing ?? NodeTiming.Default, random);
+        Kubelet = new Kubelet(api, clock, timing ?? NodeTiming.Default, random);
         _controller = new StatefulSetController(api);
-        _volumes = new VolumeController(api, _kubelet, clock, timing ?? NodeTiming.Default);
+        _volumes = new VolumeController(api, Kubelet, clock, timing ?? NodeTiming.Default);
         _volumes.CreateDefaultStorageClass();
     }
 
-    /// <summary>
-    /// Selects the pods that can become Ready. The others stay down, as with an image that does not exist. By default,
-    /// all pods can start.
-    /// </summary>
-    public void StartOnly(Func<KubeObject, bool> canStart, string? terminationMessage = null) =>
-        (_kubelet.CanStart, _kubelet.CrashMessage) = (canStart, terminationMessage);
-
-    /// <summary>Selects the PVCs that are not bound or expanded, and whose pods are not scheduled.</summary>
-    /// <param name="findProblem">Returns the scheduler's message for such a PVC, and otherwise null.</param>
-    public void RejectVolumes(Func<KubeObject, string?> findProblem) => _kubelet.FindVolumeProblem = findProblem;
+    internal Kubelet Kubelet { get; }
 
     /// <summary>
     /// Selects the pods that run but are not Ready because they are still recovering their logs. By default, none are.
     /// </summary>
-    public void DelayLogRecovery(Func<KubeObject, bool> isRecovering) => _kubelet.IsRecovering = isRecovering;
-
-    /// <summary>Restarts the pod's container, as after a crash of its process.</summary>
-    public void Restart(ObjectKey pod) => _kubelet.Restart(pod);
-
-    /// <summary>Simulates the failure of the pod's node. The pod object is not deleted.</summary>
-    /// <param name="isDetected">
-    /// Whether Kubernetes has detected the failure. If false, the pod's status is unchanged until a second call passes
-    /// true.
-    /// </param>
-    public void FailNode(ObjectKey pod, bool isDetected = true) => _kubelet.FailNode(pod, isDetected);
-
-    /// <summary>Simulates the recovery of the pod's node, which restarts the containers.</summary>
-    public void RestoreNode(ObjectKey pod) => _kubelet.RestoreNode(pod);
+    public void DelayLogRecovery(Func<KubeObject, bool> isRecovering) => Kubelet.IsRecovering = isRecovering;
 
     /// <summary>Runs until it is canceled, and then completes normally.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -75,7 +52,7 @@ public sealed class SimulatedNodes
         {
             while (true)
             {
-                _kubelet.Reconcile();
+                Kubelet.Reconcile();
                 _controller.Reconcile();
                 _volumes.Reconcile();
                 timer.Change(TimeUntilNextDue(), Timeout.InfiniteTimeSpan);
@@ -90,7 +67,7 @@ public sealed class SimulatedNodes
     }
 
     private TimeSpan TimeUntilNextDue() =>
-        new[] { _kubelet.NextDue, _volumes.NextDue }.Min() is not { } due ? Timeout.InfiniteTimeSpan
+        new[] { Kubelet.NextDue, _volumes.NextDue }.Min() is not { } due ? Timeout.InfiniteTimeSpan
         : due <= _clock.GetUtcNow() ? TimeSpan.Zero
         : due - _clock.GetUtcNow();
 

@@ -35,7 +35,7 @@ internal static class CertificateRestarts
             where
                 IssuedAt(node.Leaf.Certificate) + SecretPropagationDelay <= now
                 && node.TrustedSince + SecretPropagationDelay <= now
-                && (IsOutdated(node, desired, state, now) || ServesOldCertificate(node, state))
+                && (IsOutdated(node, state, now) || ServesOldCertificate(node, state))
             select node.Pod,
         ];
 
@@ -47,7 +47,7 @@ internal static class CertificateRestarts
         DesiredCertificates desired,
         CertificateState state,
         DateTimeOffset now
-    ) => [.. from node in StartedNodes(desired, state) where IsOutdated(node, desired, state, now) select node.Pod];
+    ) => [.. from node in StartedNodes(desired, state) where IsOutdated(node, state, now) select node.Pod];
 
     private static IEnumerable<StartedNode> StartedNodes(DesiredCertificates desired, CertificateState state) =>
         from nodes in desired.Operator is null ? [] : desired.Nodes
@@ -63,12 +63,7 @@ internal static class CertificateRestarts
             Later(state.Cluster.TrustedSince, leaves.TrustedSince)
         );
 
-    private static bool IsOutdated(
-        StartedNode node,
-        DesiredCertificates desired,
-        CertificateState state,
-        DateTimeOffset now
-    )
+    private static bool IsOutdated(StartedNode node, CertificateState state, DateTimeOffset now)
     {
         if (
             state.Cluster.Next is { } next

@@ -44,7 +44,7 @@ public sealed class MoveBatchesTests
             ],
             batches.Select(batch => batch.Moves.Select(move => move.Partition).ToArray())
         );
-        Assert.Equal([14, 7], batches.Select(batch => batch.Bytes));
+        Assert.Equal([14, 7], batches.Select(batch => batch.Moves.Sum(move => move.Bytes)));
     }
 
     [Fact]
