@@ -1,6 +1,5 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Webhook.Admission;
 using GitOpsKafka.Webhook.Auditing;
@@ -49,7 +48,7 @@ internal static class WebhookServices
         services.AddSingleton<ShutdownDrain>();
         // Register these caches before AddKubernetes, whose default caches hold every object that is rendered for a
         // cluster.
-        services.AddSingleton(CreateCaches);
+        services.AddSingleton(provider => KubernetesServices.CreateCaches(provider, AdmissionCache.Scopes));
         services.AddKubernetes(builder.Configuration.GetSection("Kubernetes").Bind).AddKubernetesWatches();
         services.AddSingleton<IHostedService>(CreateCertificateService);
         services.AddHostedService<NamespaceLabelLoop>();
@@ -130,15 +129,6 @@ internal static class WebhookServices
         );
         services.AddSingleton<AuthorizingReviewer>();
     }
-
-    private static WatchCaches CreateCaches(IServiceProvider provider) =>
-        new(
-            AdmissionCache.Scopes(provider.GetRequiredService<IOptions<KubernetesApiOptions>>().Value.Namespace),
-            provider.GetRequiredService<IKubernetesApi>(),
-            provider.GetRequiredService<TimeProvider>(),
-            new Random(),
-            provider.GetRequiredService<ILoggerFactory>()
-        );
 
     /// <summary>
     /// Publishes admission events to the audit log if a spool directory is configured. The queue is registered after

@@ -31,7 +31,7 @@ public static class KubernetesServices
             new Random()
         ));
         services.TryAddSingleton<IKubernetesApi>(provider => provider.GetRequiredService<KubernetesHttpApi>());
-        services.TryAddSingleton(CreateCaches);
+        services.TryAddSingleton(provider => CreateCaches(provider, WatchScope.All));
         return services;
     }
 
@@ -47,10 +47,15 @@ public static class KubernetesServices
             .AddSingleton<StatusRejectionReporter>()
             .Decorate<IKubernetesApi, StatusRejectionReporter>((inner, reporter) => reporter.Observe(inner));
 
-    private static WatchCaches CreateCaches(IServiceProvider provider) =>
+    /// <summary>Creates the caches for the namespaces that the process is configured to watch.</summary>
+    /// <param name="scopesOf">Returns the scopes for the comma-separated namespaces; null means all.</param>
+    public static WatchCaches CreateCaches(
+        IServiceProvider provider,
+        Func<string?, IEnumerable<WatchScope>> scopesOf
+    ) =>
         new(
+            scopesOf(provider.GetRequiredService<IOptions<KubernetesApiOptions>>().Value.Namespace),
             provider.GetRequiredService<IKubernetesApi>(),
-            provider.GetRequiredService<IOptions<KubernetesApiOptions>>().Value.Namespace,
             provider.GetRequiredService<TimeProvider>(),
             new Random(),
             provider.GetRequiredService<ILoggerFactory>()

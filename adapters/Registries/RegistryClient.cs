@@ -389,7 +389,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         response is { } config ? Optional<SchemaCompatibility?>(config, "compatibilityLevel") : null;
 
     /// <summary>Returns the default value if the response omits the property.</summary>
-    private static T? Optional<T>(JsonElement response, string name) =>
+    internal static T? Optional<T>(JsonElement response, string name) =>
         response.TryGetProperty(name, out var value) ? value.Deserialize<T>(ResourceJson.Options) : default;
 
     private static SchemaRegistration RegistrationOf(JsonElement? match) =>

@@ -36,9 +36,9 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
             PathOf(subject, version),
             json => new SchemaSpec
             {
-                Type = Optional<SchemaType?>(json, "schemaType") ?? SchemaType.Avro,
+                Type = RegistryClient.Optional<SchemaType?>(json, "schemaType") ?? SchemaType.Avro,
                 Schema = json.GetProperty("schema").GetString() ?? "",
-                References = Optional<List<SchemaReference>>(json, "references") ?? [],
+                References = RegistryClient.Optional<List<SchemaReference>>(json, "references") ?? [],
             },
             cancellationToken
         );
@@ -53,7 +53,7 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
             GetAsync(
                 $"read the compatibility level of subject {subject}",
                 path,
-                json => Optional<SchemaCompatibility?>(json, "compatibilityLevel"),
+                json => RegistryClient.Optional<SchemaCompatibility?>(json, "compatibilityLevel"),
                 cancellationToken
             );
     }
@@ -135,7 +135,7 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
     {
         if (json.GetProperty("is_compatible").GetBoolean())
             return new SchemaTest(SchemaTestResult.Compatible);
-        var message = string.Join("; ", Optional<List<string>>(json, "messages") ?? []);
+        var message = string.Join("; ", RegistryClient.Optional<List<string>>(json, "messages") ?? []);
         return new SchemaTest(
             SchemaTestResult.Incompatible,
             message.Length > MaxMessageLength ? $"{message[..MaxMessageLength]}…" : message
@@ -166,7 +166,4 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
             throw new ServerApiException(isRejection: false, message, failure) { Server = ISchemaRegistry.Server };
         }
     }
-
-    private static T? Optional<T>(JsonElement response, string name) =>
-        response.TryGetProperty(name, out var value) ? value.Deserialize<T>(ResourceJson.Options) : default;
 }

@@ -37,25 +37,10 @@ internal static class DesiredRevision
         return revision with
         {
             Resources = input.Problems.IsEmpty ? revision.Resources : revision.Resources.Clear(),
-            Errors = Sorted(input.Problems, revision.Errors),
-            Warnings = Sorted(input.Warnings, revision.Warnings),
+            Errors = ManifestErrors.Merge(revision.Errors, input.Problems),
+            Warnings = ManifestErrors.Merge(revision.Warnings, input.Warnings),
         };
     }
-
-    private static ImmutableArray<ManifestError> Sorted(
-        ImmutableArray<ManifestError> fileProblems,
-        ImmutableArray<ManifestError> manifestProblems
-    ) =>
-        fileProblems.IsEmpty
-            ? manifestProblems
-            :
-            [
-                .. fileProblems
-                    .Concat(manifestProblems)
-                    .OrderBy(error => error.File, StringComparer.Ordinal)
-                    .ThenBy(error => error.Line)
-                    .ThenBy(error => error.Column),
-            ];
 
     /// <summary>
     /// Returns the state in which a source has applied these files. Of two equal keys, the first counts.

@@ -51,11 +51,7 @@ internal sealed class BackupController<T>(
     /// <summary>Records the message in the <see cref="WorkTracker"/>, from which the loop writes the status.</summary>
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken)
     {
-        if (workTracker.Get(run.Request.Resource)?.Step != health.Message)
-            workTracker.Set(
-                run.Request.Resource,
-                new Work(health.Message) { Confirmation = health.Details?.Confirmation }
-            );
+        workTracker.Report(run.Request.Resource, health);
         return Task.CompletedTask;
     }
 

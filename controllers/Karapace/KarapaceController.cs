@@ -49,11 +49,7 @@ internal sealed class KarapaceController<T>(
     /// </summary>
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken)
     {
-        if (workTracker.Get(run.Request.Resource)?.Step != health.Message)
-            workTracker.Set(
-                run.Request.Resource,
-                new Work(health.Message) { Confirmation = health.Details?.Confirmation }
-            );
+        workTracker.Report(run.Request.Resource, health);
         return Task.CompletedTask;
     }
 

@@ -30,6 +30,13 @@ internal sealed class WorkTracker
         Changed?.Invoke(key);
     }
 
+    /// <summary>Records why a change waits or has failed, unless that message is already recorded.</summary>
+    public void Report(ResourceKey key, Health health)
+    {
+        if (Get(key)?.Step != health.Message)
+            Set(key, new Work(health.Message) { Confirmation = health.Details?.Confirmation });
+    }
+
     /// <summary>Replaces the last step when a change is paused, and when it continues.</summary>
     /// <param name="remedy">Null if the change is not paused.</param>
     public void SetPause(ResourceKey key, string waitingFor, string? remedy)

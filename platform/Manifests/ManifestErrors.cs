@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace GitOpsKafka.Platform.Manifests;
 
 /// <summary>Sorts and truncates lists of errors for display.</summary>
-internal static class ManifestErrors
+public static class ManifestErrors
 {
     /// <summary>
     /// Sorts by file, line, column, path, rule and message, so that the same input always produces the same list.
@@ -18,6 +18,22 @@ internal static class ManifestErrors
                 .ThenBy(error => error.RuleId, StringComparer.Ordinal)
                 .ThenBy(error => error.Message, StringComparer.Ordinal),
         ];
+
+    /// <summary>Adds errors to a sorted list by their position. Errors at the same position keep their order.</summary>
+    public static ImmutableArray<ManifestError> Merge(
+        ImmutableArray<ManifestError> sorted,
+        IReadOnlyCollection<ManifestError> additional
+    ) =>
+        additional.Count == 0
+            ? sorted
+            :
+            [
+                .. sorted
+                    .Concat(additional)
+                    .OrderBy(error => error.File, StringComparer.Ordinal)
+                    .ThenBy(error => error.Line)
+                    .ThenBy(error => error.Column),
+            ];
 
     /// <summary>Returns the first errors up to the limit, followed by an entry that counts the rest.</summary>
     /// <param name="omitted">The number of errors that were already omitted.</param>

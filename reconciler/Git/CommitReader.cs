@@ -293,7 +293,7 @@ internal sealed class CommitReader<TFile>(
         return revision with { Errors = Locate(revision.Errors), Warnings = Locate(revision.Warnings) };
 
         ImmutableArray<ManifestError> Locate(ImmutableArray<ManifestError> errors) =>
-            MergeSorted([], [.. errors.Select(error => RenderedFolder.Locate(error, renders))]);
+            ManifestErrors.Merge([], [.. errors.Select(error => RenderedFolder.Locate(error, renders))]);
     }
 
     // A revision is accepted or rejected as a whole, so a repository error rejects it like any error in the YAML.
@@ -305,22 +305,7 @@ internal sealed class CommitReader<TFile>(
         revision with
         {
             Resources = errors.Count > 0 ? revision.Resources.Clear() : revision.Resources,
-            Errors = MergeSorted(revision.Errors, errors),
-            Warnings = MergeSorted(revision.Warnings, warnings),
+            Errors = ManifestErrors.Merge(revision.Errors, errors),
+            Warnings = ManifestErrors.Merge(revision.Warnings, warnings),
         };
-
-    private static ImmutableArray<ManifestError> MergeSorted(
-        ImmutableArray<ManifestError> existing,
-        IReadOnlyCollection<ManifestError> additional
-    ) =>
-        additional.Count == 0
-            ? existing
-            :
-            [
-                .. existing
-                    .Concat(additional)
-                    .OrderBy(error => error.File, StringComparer.Ordinal)
-                    .ThenBy(error => error.Line)
-                    .ThenBy(error => error.Column),
-            ];
 }

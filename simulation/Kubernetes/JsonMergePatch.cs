@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Simulation.Kubernetes.Kinds;
 
 namespace GitOpsKafka.Simulation.Kubernetes;
 
@@ -15,14 +16,7 @@ internal static class JsonMergePatch
             else if (value is not JsonObject nested)
                 target[name] = value.DeepClone();
             else
-                Apply(Child(target, name), nested);
+                Apply(target.GetOrAddObject(name), nested);
         }
-    }
-
-    private static JsonObject Child(JsonObject target, string name)
-    {
-        if (target[name] is not JsonObject child)
-            target[name] = child = [];
-        return child;
     }
 }

@@ -3,7 +3,6 @@ using System.Net.Security;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Ui.Access;
 using GitOpsKafka.Ui.Login;
@@ -15,7 +14,6 @@ using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Ui.Hosting;
 
@@ -48,7 +46,7 @@ internal static class ConsoleHost
         services.AddSingleton<ConsoleCertificate>();
 
         // Register these caches before AddKubernetes, whose default caches hold every generated object.
-        services.AddSingleton(CreateCaches);
+        services.AddSingleton(provider => KubernetesServices.CreateCaches(provider, ConsoleWatches.Scopes));
         services.AddKubernetes(configuration.GetSection("Kubernetes").Bind).AddKubernetesWatches();
         services.AddSingleton(CreateReadinessCheck);
         services.AddKafkaAdmins(configuration.GetSection("Kafka").Bind);
@@ -117,15 +115,6 @@ internal static class ConsoleHost
         else
             kestrel.Listen(address, port, configure);
     }
-
-    private static WatchCaches CreateCaches(IServiceProvider provider) =>
-        new(
-            ConsoleWatches.Scopes(provider.GetRequiredService<IOptions<KubernetesApiOptions>>().Value.Namespace),
-            provider.GetRequiredService<IKubernetesApi>(),
-            provider.GetRequiredService<TimeProvider>(),
-            new Random(),
-            provider.GetRequiredService<ILoggerFactory>()
-        );
 
     /// <summary>Only the first list matters. During an outage, the pages explain more than a proxy's error does.</summary>
     private static ReadinessCheck CreateReadinessCheck(IServiceProvider provider)
