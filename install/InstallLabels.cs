@@ -39,13 +39,8 @@ internal static class InstallLabels
     {
         var metadata = new JsonObject { ["name"] = key.Name, ["namespace"] = key.Namespace };
         AddTo(metadata, key.Namespace);
-        var json = new JsonObject
-        {
-            ["apiVersion"] = key.Type.ApiVersion,
-            ["kind"] = key.Type.Kind,
-            ["metadata"] = metadata,
-            [field] = value,
-        };
+        var json = key.Type.NewObject(metadata);
+        json[field] = value;
         return KubeObject.Of(key.Type, json);
     }
 }

@@ -26,13 +26,8 @@ internal static class ConditionalWrite
             metadata["resourceVersion"] = live.ResourceVersion;
         }
 
-        var json = new JsonObject
-        {
-            ["apiVersion"] = key.Type.ApiVersion,
-            ["kind"] = key.Type.Kind,
-            ["metadata"] = metadata,
-            ["data"] = data,
-        };
+        var json = key.Type.NewObject(metadata);
+        json["data"] = data;
         var desired = KubeObject.Of(key.Type, json);
         return live is null
             ? kubernetes.CreateAsync(desired, cancellationToken)

@@ -48,18 +48,12 @@ public sealed class Lease(KubeObject live)
     }
 
     /// <summary>Returns the manifest of a Lease that has no holder.</summary>
-    public static JsonObject CreateManifest(ObjectKey key) =>
-        new()
-        {
-            ["apiVersion"] = key.Type.ApiVersion,
-            ["kind"] = key.Type.Kind,
-            ["metadata"] = new JsonObject
-            {
-                ["name"] = key.Name,
-                ["namespace"] = key.Namespace,
-                ["labels"] = new JsonObject { ["app.kubernetes.io/name"] = "gitopskafka" },
-            },
-        };
+    public static JsonObject CreateManifest(ObjectKey key)
+    {
+        var json = key.NewObject();
+        json["metadata"]!["labels"] = new JsonObject { ["app.kubernetes.io/name"] = "gitopskafka" };
+        return json;
+    }
 
     /// <summary>Returns the write that starts the next term.</summary>
     internal KubeObject Acquire(string holder, TimeSpan duration, DateTimeOffset now) =>

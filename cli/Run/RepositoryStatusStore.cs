@@ -153,7 +153,7 @@ internal sealed class RepositoryStatusStore(
             ["labels"] = new JsonObject { [MetadataKeys.Cluster] = RepositoryConfigMap.ClusterLabel },
             ["annotations"] = CreateAnnotations(),
         };
-        var configMap = Render(Key.Type, metadata);
+        var configMap = KubeObject.Of(Key.Type, Key.Type.NewObject(metadata));
         try
         {
             await api.CreateAsync(configMap, cancellationToken);
@@ -179,17 +179,6 @@ internal sealed class RepositoryStatusStore(
             ["labels"] = new JsonObject { [MetadataKeys.Operator] = "true" },
         };
         InstallLabels.AddTo(metadata, sourceNamespace);
-        return Render(ResourceType.Namespaces, metadata);
+        return KubeObject.Of(ResourceType.Namespaces, ResourceType.Namespaces.NewObject(metadata));
     }
-
-    private static KubeObject Render(ResourceType type, JsonObject metadata) =>
-        KubeObject.Of(
-            type,
-            new JsonObject
-            {
-                ["apiVersion"] = type.ApiVersion,
-                ["kind"] = type.Kind,
-                ["metadata"] = metadata,
-            }
-        );
 }

@@ -252,13 +252,8 @@ internal sealed class StatusWriter(
         CancellationToken cancellationToken
     )
     {
-        var desired = new JsonObject
-        {
-            ["apiVersion"] = live.Key.Type.ApiVersion,
-            ["kind"] = live.Key.Type.Kind,
-            ["metadata"] = new JsonObject { ["name"] = live.Key.Name, ["namespace"] = live.Key.Namespace },
-            ["status"] = JsonObject.Create(status),
-        };
+        var desired = live.Key.NewObject();
+        desired["status"] = JsonObject.Create(status);
         if (resourceVersion is not null)
             desired["metadata"]!["resourceVersion"] = resourceVersion;
         var options = new ApplyOptions(manager) { Live = live };

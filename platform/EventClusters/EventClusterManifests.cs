@@ -145,13 +145,9 @@ internal static class EventClusterManifests
     private static KubeObject Manifest(string kind, string name, EventClusterSettings settings, JsonObject spec)
     {
         spec["deletionProtection"] = true;
-        var json = new JsonObject
-        {
-            ["apiVersion"] = ResourceKinds.ApiVersion,
-            ["kind"] = kind,
-            ["metadata"] = new JsonObject { ["name"] = name, ["namespace"] = settings.Namespace },
-            ["spec"] = spec,
-        };
-        return KubeObject.Of(ResourceKinds.Get(kind).Type, json);
+        var key = new ObjectKey(ResourceKinds.Get(kind).Type, settings.Namespace, name);
+        var json = key.NewObject();
+        json["spec"] = spec;
+        return KubeObject.Of(key.Type, json);
     }
 }

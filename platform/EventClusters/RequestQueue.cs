@@ -69,7 +69,7 @@ public sealed class RequestQueue
     }
 
     /// <summary>Returns the ConfigMap of an empty queue.</summary>
-    public static KubeObject RenderEmpty(ObjectKey key) => KubeObject.Of(key.Type, Render(key));
+    public static KubeObject RenderEmpty(ObjectKey key) => KubeObject.Of(key.Type, key.NewObject());
 
     /// <summary>
     /// Appends an event, unless it repeats the last entry of its lane and that entry has not started. If the queue is
@@ -107,7 +107,7 @@ public sealed class RequestQueue
     /// <summary>Returns the ConfigMap to apply. The apply fails with a conflict if it changed since it was read.</summary>
     public KubeObject ToConfigMap()
     {
-        var json = Render(_live.Key);
+        var json = _live.Key.NewObject();
         json["metadata"]!["resourceVersion"] = _live.ResourceVersion;
         json["metadata"]!["uid"] = _live.Uid;
         if (!Entries.IsEmpty)
@@ -162,14 +162,6 @@ public sealed class RequestQueue
             return false;
         }
     }
-
-    private static JsonObject Render(ObjectKey key) =>
-        new()
-        {
-            ["apiVersion"] = key.Type.ApiVersion,
-            ["kind"] = key.Type.Kind,
-            ["metadata"] = new JsonObject { ["name"] = key.Name, ["namespace"] = key.Namespace },
-        };
 
     private static string Encode(PlatformEvent data, string? traceParent) =>
         JsonSerializer.Serialize(

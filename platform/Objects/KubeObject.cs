@@ -124,13 +124,8 @@ public sealed class KubeObject
     /// <param name="field">A top-level field. If it is <c>metadata</c>, the identity is added to the value.</param>
     public KubeObject ToApplyPatch(string field, JsonObject value)
     {
-        var json = new JsonObject
-        {
-            ["apiVersion"] = Key.Type.ApiVersion,
-            ["kind"] = Key.Type.Kind,
-            ["metadata"] = new JsonObject(),
-            [field] = value,
-        };
+        var json = Key.Type.NewObject([]);
+        json[field] = value;
         var metadata = json["metadata"]!;
         (metadata["name"], metadata["namespace"], metadata["uid"]) = (Key.Name, Key.Namespace, Uid);
         return Of(Key.Type, json);
@@ -139,6 +134,16 @@ public sealed class KubeObject
     /// <summary>Returns the merge patch that sets an annotation of this object, or removes it for null.</summary>
     public KubeObject ToAnnotationPatch(string name, string? value) =>
         ToApplyPatch("metadata", new JsonObject { ["annotations"] = new JsonObject { [name] = value } });
+
+    /// <summary>Returns an entry for the <c>metadata.ownerReferences</c> of an object that this object owns.</summary>
+    public JsonObject ToOwnerReference() =>
+        new()
+        {
+            ["apiVersion"] = Key.Type.ApiVersion,
+            ["kind"] = Key.Type.Kind,
+            ["name"] = Key.Name,
+            ["uid"] = Uid,
+        };
 
     /// <summary>Returns a mutable copy of the JSON, with its <see cref="SharedManagedFields"/>.</summary>
     public JsonObject ToNode()

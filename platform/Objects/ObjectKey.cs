@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace GitOpsKafka.Platform.Objects;
 
 /// <summary>
@@ -6,6 +8,9 @@ namespace GitOpsKafka.Platform.Objects;
 /// <param name="Namespace">The namespace, which is empty for cluster-scoped objects.</param>
 public sealed record ObjectKey(ResourceType Type, string Namespace, string Name) : IComparable<ObjectKey>
 {
+    /// <summary>Returns the JSON of a namespaced object that has only this key.</summary>
+    public JsonObject NewObject() => Type.NewObject(new JsonObject { ["name"] = Name, ["namespace"] = Namespace });
+
     public int CompareTo(ObjectKey? other) => other is null ? 1 : string.CompareOrdinal(ToString(), other.ToString());
 
     public override string ToString() => $"{Type.Kind}/{Namespace}/{Name}";

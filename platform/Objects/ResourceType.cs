@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace GitOpsKafka.Platform.Objects;
 
 /// <summary>
@@ -65,6 +67,15 @@ public sealed record ResourceType(string Group, string Version, string Plural, s
 
     /// <summary>The <c>apiVersion</c> of the type, such as <c>apps/v1</c>, or <c>v1</c> for the core group.</summary>
     public string ApiVersion => Group.Length == 0 ? Version : $"{Group}/{Version}";
+
+    /// <summary>Returns the JSON of an object of this type that has only this metadata.</summary>
+    public JsonObject NewObject(JsonObject metadata) =>
+        new()
+        {
+            ["apiVersion"] = ApiVersion,
+            ["kind"] = Kind,
+            ["metadata"] = metadata,
+        };
 
     public override string ToString() => Group.Length == 0 ? Plural : $"{Plural}.{Group}";
 

@@ -172,14 +172,12 @@ public static class UnmanagedResources
         return json;
     }
 
-    private static JsonObject WithSpec(KubeObject resource, JsonNode? spec) =>
-        new()
-        {
-            ["apiVersion"] = resource.Key.Type.ApiVersion,
-            ["kind"] = resource.Key.Type.Kind,
-            ["metadata"] = new JsonObject { ["name"] = resource.Key.Name, ["namespace"] = resource.Key.Namespace },
-            ["spec"] = spec,
-        };
+    private static JsonObject WithSpec(KubeObject resource, JsonNode? spec)
+    {
+        var json = resource.Key.NewObject();
+        json["spec"] = spec;
+        return json;
+    }
 
     private sealed record CacheEntry(DesiredResource? Resource);
 }

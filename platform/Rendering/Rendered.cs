@@ -1,12 +1,84 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
 using k8s;
+using k8s.Models;
 
 namespace GitOpsKafka.Platform.Rendering;
 
-/// <summary>Converts a typed Kubernetes model to the JSON object that is applied.</summary>
+/// <summary>Builds the objects and the parts of objects that several kinds generate. Pure.</summary>
 internal static class Rendered
 {
-    public static KubeObject Object<T>(ResourceType type, T model) =>
-        KubeObject.Of(type, JsonSerializer.Deserialize<JsonElement>(KubernetesJson.Serialize(model)));
+    /// <summary>Converts a model to the JSON that is applied. A typed model gets its apiVersion and kind.</summary>
+    public static KubeObject Object<T>(ResourceType type, T model)
+    {
+        if (model is IKubernetesObject typed)
+        {
+            typed.ApiVersion = type.ApiVersion;
+            typed.Kind = type.Kind;
+        }
+
+        return KubeObject.Of(type, JsonSerializer.Deserialize<JsonElement>(KubernetesJson.Serialize(model)));
+    }
+
+    /// <summary>Returns the metadata of an object that a resource controls.</summary>
+    /// <param name="uid">The UID of the resource. If it is empty, the object gets no owner.</param>
+    public static V1ObjectMeta Metadata(Resource owner, string uid, string name, IDictionary<string, string> labels) =>
+        new()
+        {
+            Name = name,
+            NamespaceProperty = owner.Metadata.Namespace,
+            Labels = labels,
+            OwnerReferences =
+                uid.Length == 0 ? null : [Owner(owner.GetType().Name, owner.Metadata.Name, uid, isController: true)],
+        };
+
+    /// <summary>Returns an owner reference to a GitOpsKafka resource.</summary>
+    public static V1OwnerReference Owner(string kind, string name, string uid, bool? isController) =>
+        new()
+        {
+            ApiVersion = ResourceKinds.ApiVersion,
+            Kind = kind,
+            Name = name,
+            Uid = uid,
+            Controller = isController,
+        };
+
+    /// <summary>Returns a StatefulSet whose pods Kubernetes replaces when the template changes.</summary>
+    public static KubeObject RollingStatefulSet(
+        V1ObjectMeta metadata,
+        int replicas,
+        string serviceName,
+        IDictionary<string, string> selector,
+        V1PodTemplateSpec template
+    )
+    {
+        var spec = new V1StatefulSetSpec
+        {
+            Replicas = replicas,
+            ServiceName = serviceName,
+            // A pod that never became ready must not block the rollout of the next template.
+            PodManagementPolicy = "Parallel",
+            // The default partition is set explicitly, so that a manual change that pauses the rollout is reverted.
+            UpdateStrategy = new V1StatefulSetUpdateStrategy
+            {
+                Type = "RollingUpdate",
+                RollingUpdate = new V1RollingUpdateStatefulSetStrategy { Partition = 0 },
+            },
+            Selector = new V1LabelSelector { MatchLabels = selector },
+            Template = template,
+        };
+        return Object(ResourceType.StatefulSets, new V1StatefulSet { Metadata = metadata, Spec = spec });
+    }
+
+    /// <summary>Returns the source of a projected volume that has a file for each of these keys of a Secret.</summary>
+    public static V1VolumeProjection SecretFiles(string secret, params (string Key, string File)[] files) =>
+        new()
+        {
+            Secret = new V1SecretProjection
+            {
+                Name = secret,
+                Items = [.. files.Select(file => new V1KeyToPath { Key = file.Key, Path = file.File })],
+            },
+        };
 }

@@ -28,13 +28,8 @@ public static class StateConfigMap
         metadata["ownerReferences"] = new JsonArray(reference);
         if (stored is not null)
             metadata["resourceVersion"] = stored.ResourceVersion;
-        var json = new JsonObject
-        {
-            ["apiVersion"] = key.Type.ApiVersion,
-            ["kind"] = key.Type.Kind,
-            ["metadata"] = metadata,
-            ["data"] = data,
-        };
+        var json = key.Type.NewObject(metadata);
+        json["data"] = data;
         return KubeObject.Of(key.Type, json);
     }
 }

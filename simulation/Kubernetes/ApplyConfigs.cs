@@ -32,12 +32,7 @@ internal static class ApplyConfigs
 
     public static JsonObject ForStatus(KubeObject desired)
     {
-        var json = new JsonObject
-        {
-            ["apiVersion"] = desired.Key.Type.ApiVersion,
-            ["kind"] = desired.Key.Type.Kind,
-            ["metadata"] = new JsonObject { ["name"] = desired.Key.Name, ["namespace"] = desired.Key.Namespace },
-        };
+        var json = desired.Key.NewObject();
         if (WithoutNulls(desired.ToNode())["status"] is { } status)
             json["status"] = status.DeepClone();
         return json;

@@ -140,14 +140,11 @@ internal static class Pods
         spec["volumes"] = volumes.Parent is null ? volumes : volumes.DeepClone();
     }
 
-    public static JsonObject OwnerReference(KubeObject statefulSet) =>
-        new()
-        {
-            ["apiVersion"] = statefulSet.Key.Type.ApiVersion,
-            ["kind"] = statefulSet.Key.Type.Kind,
-            ["name"] = statefulSet.Key.Name,
-            ["uid"] = statefulSet.Uid,
-            ["controller"] = true,
-            ["blockOwnerDeletion"] = true,
-        };
+    public static JsonObject OwnerReference(KubeObject statefulSet)
+    {
+        var owner = statefulSet.ToOwnerReference();
+        owner["controller"] = true;
+        owner["blockOwnerDeletion"] = true;
+        return owner;
+    }
 }

@@ -30,12 +30,7 @@ internal sealed record DemoManifests(string Namespace, string NodeSpec)
             metadata["labels"] = labels;
         if (key.Namespace.Length > 0)
             metadata["namespace"] = key.Namespace;
-        var json = new JsonObject
-        {
-            ["apiVersion"] = key.Type.ApiVersion,
-            ["kind"] = key.Type.Kind,
-            ["metadata"] = metadata,
-        };
+        var json = key.Type.NewObject(metadata);
         if (spec is not null)
             json["spec"] = spec;
         return KubeObject.Of(key.Type, json);

@@ -33,7 +33,7 @@ internal sealed class InstallationSetup(IKubernetesApi kubernetes, IOptions<Setu
             ["name"] = options.Value.Namespace,
             ["labels"] = new JsonObject { [MetadataKeys.Operator] = "true" },
         };
-        var json = CreateObject(ResourceType.Namespaces, metadata);
+        var json = ResourceType.Namespaces.NewObject(metadata);
         return kubernetes.ApplyAsync(KubeObject.Of(ResourceType.Namespaces, json), Apply, cancellationToken);
     }
 
@@ -84,21 +84,14 @@ internal sealed class InstallationSetup(IKubernetesApi kubernetes, IOptions<Setu
 
     private static KubeObject RenderSource(KubeObject configMap)
     {
-        var owner = new JsonObject
-        {
-            ["apiVersion"] = ResourceType.ConfigMaps.ApiVersion,
-            ["kind"] = ResourceType.ConfigMaps.Kind,
-            ["name"] = configMap.Key.Name,
-            ["uid"] = configMap.Uid,
-        };
         var metadata = new JsonObject
         {
             ["name"] = ReadKey(configMap, "name"),
             ["namespace"] = configMap.Key.Namespace,
             // Kubernetes deletes the GitSource with the ConfigMap. The resources of a deleted GitSource keep running.
-            ["ownerReferences"] = new JsonArray(owner),
+            ["ownerReferences"] = new JsonArray(configMap.ToOwnerReference()),
         };
-        var json = CreateObject(ResourceKinds.Sources, metadata);
+        var json = ResourceKinds.Sources.NewObject(metadata);
         try
         {
             json["spec"] = JsonNode.Parse(ReadKey(configMap, "spec"));
@@ -114,12 +107,4 @@ internal sealed class InstallationSetup(IKubernetesApi kubernetes, IOptions<Setu
     private static string ReadKey(KubeObject configMap, string key) =>
         configMap.At("data", key)?.GetString()
         ?? throw new FormatException($"{configMap.Key} has no key {key}; it needs the keys name and spec");
-
-    private static JsonObject CreateObject(ResourceType type, JsonObject metadata) =>
-        new()
-        {
-            ["apiVersion"] = type.ApiVersion,
-            ["kind"] = type.Kind,
-            ["metadata"] = metadata,
-        };
 }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
@@ -73,7 +72,7 @@ internal sealed class SecretRetainer(IKubernetesApi kubernetes, KafkaCluster clu
                 continue;
             var owners =
                 claims.Count > 0
-                    ? [.. claims.Select(ReferenceTo)]
+                    ? [.. claims.Select(claim => claim.ToOwnerReference())]
                     : _ownership.Expected(key).ToNode()["metadata"]![Owners]!.AsArray();
             await kubernetes.SetMetadataAsync(secret, Owners, owners, cancellationToken);
         }
@@ -89,13 +88,4 @@ internal sealed class SecretRetainer(IKubernetesApi kubernetes, KafkaCluster clu
         );
         return [.. claims.Items.Where(claim => !claim.IsTerminating && !ForeignObjects.IsForeign(claim))];
     }
-
-    private static JsonObject ReferenceTo(KubeObject claim) =>
-        new()
-        {
-            ["apiVersion"] = claim.Key.Type.ApiVersion,
-            ["kind"] = claim.Key.Type.Kind,
-            ["name"] = claim.Key.Name,
-            ["uid"] = claim.Uid,
-        };
 }

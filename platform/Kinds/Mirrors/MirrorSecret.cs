@@ -116,8 +116,6 @@ public static class MirrorSecret
             ResourceType.Secrets,
             new V1Secret
             {
-                ApiVersion = ResourceType.Secrets.ApiVersion,
-                Kind = ResourceType.Secrets.Kind,
                 Metadata = new V1ObjectMeta
                 {
                     Name = NameOf(mirror),
@@ -130,13 +128,7 @@ public static class MirrorSecret
                     },
                     OwnerReferences =
                     [
-                        new V1OwnerReference
-                        {
-                            ApiVersion = ResourceKinds.ApiVersion,
-                            Kind = KafkaConnect.KindName,
-                            Name = connect.Key.Name,
-                            Uid = connect.Uid,
-                        },
+                        Rendered.Owner(KafkaConnect.KindName, connect.Key.Name, connect.Uid, isController: null),
                     ],
                 },
                 Data = entries.Count == 0 ? null : entries,

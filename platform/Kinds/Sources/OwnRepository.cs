@@ -20,13 +20,8 @@ public static class OwnRepository
         var metadata = configMap.ToNode()["metadata"]!.DeepClone().AsObject();
         metadata["name"] = name;
         metadata["generation"] = 1;
-        var source = new JsonObject
-        {
-            ["apiVersion"] = ResourceKinds.ApiVersion,
-            ["kind"] = GitSource.KindName,
-            ["metadata"] = metadata,
-            ["spec"] = new JsonObject(),
-        };
+        var source = ResourceKinds.Sources.NewObject(metadata);
+        source["spec"] = new JsonObject();
         if (RepositoryConfigMap.SourceNameOf(configMap) == name && ReadStatus(configMap) is { } status)
             source["status"] = JsonSerializer.SerializeToNode(status, ResourceJson.Options);
         return KubeObject.Of(ResourceKinds.Sources, source);

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
@@ -45,10 +46,10 @@ internal static class BackupFiles
 
     public static IEnumerable<V1VolumeProjection> Projections(BackupIdentity identity, BackupInputs inputs)
     {
-        yield return Projection(BackupToken.KeyOf(identity.Key).Name, (BackupToken.DataKey, Token));
+        yield return Rendered.SecretFiles(BackupToken.KeyOf(identity.Key).Name, (BackupToken.DataKey, Token));
         if (inputs.Cluster is KafkaCluster cluster && ClusterRenderer.OperatorListener(cluster).UsesTls)
         {
-            yield return Projection(
+            yield return Rendered.SecretFiles(
                 CertificateSecrets.OperatorSecretName(inputs.Cluster.Metadata.Name),
                 (CertificateSecrets.ClusterTrustFile, ClusterTrust),
                 (CertificateSecrets.ChainFile(Principals.Operator), ClientCertificate),
@@ -57,10 +58,10 @@ internal static class BackupFiles
         }
 
         foreach (var (file, source) in UserProvided(inputs))
-            yield return Projection(source.Name, (source.Key, file));
+            yield return Rendered.SecretFiles(source.Name, (source.Key, file));
         foreach (var source in ConnectionOf(inputs)?.OptionalKeys() ?? [])
         {
-            var projection = Projection(source.Name, (source.Key, ConnectionFile(source)));
+            var projection = Rendered.SecretFiles(source.Name, (source.Key, ConnectionFile(source)));
             projection.Secret.Optional = true;
             yield return projection;
         }
@@ -81,14 +82,4 @@ internal static class BackupFiles
         (inputs.Cluster as ExternalKafkaCluster)?.Spec.Connection;
 
     private static string ConnectionFile(SecretKeyRef source) => $"{ConnectionFolder}/{source.Name}/{source.Key}";
-
-    private static V1VolumeProjection Projection(string secret, params (string Key, string File)[] files) =>
-        new()
-        {
-            Secret = new V1SecretProjection
-            {
-                Name = secret,
-                Items = [.. files.Select(file => new V1KeyToPath { Key = file.Key, Path = file.File })],
-            },
-        };
 }

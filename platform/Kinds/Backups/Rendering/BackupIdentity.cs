@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
@@ -90,24 +91,7 @@ internal sealed record BackupIdentity(Resource Resource, BackupPods Spec, string
             ["app.kubernetes.io/managed-by"] = MetadataKeys.FieldManager,
         };
 
-    public V1ObjectMeta Metadata(string name)
-    {
-        var owner = new V1OwnerReference
-        {
-            ApiVersion = ResourceKinds.ApiVersion,
-            Kind = Key.Kind,
-            Name = Key.Name,
-            Uid = Uid,
-            Controller = true,
-        };
-        return new V1ObjectMeta
-        {
-            Name = name,
-            NamespaceProperty = Namespace,
-            Labels = Labels(),
-            OwnerReferences = Uid.Length == 0 ? null : [owner],
-        };
-    }
+    public V1ObjectMeta Metadata(string name) => Rendered.Metadata(Resource, Uid, name, Labels());
 
     private static string RoleOf(ResourceKey key) => key.Kind == KafkaBackup.KindName ? "backup" : "restore";
 }

@@ -34,38 +34,26 @@ internal static class BackupPodRenderer
         string jobHash
     )
     {
-        var statefulSet = new V1StatefulSet
+        var template = new V1PodTemplateSpec
         {
-            ApiVersion = ResourceType.StatefulSets.ApiVersion,
-            Kind = ResourceType.StatefulSets.Kind,
-            Metadata = identity.Metadata(identity.Name),
-            Spec = new V1StatefulSetSpec
+            Metadata = new V1ObjectMeta
             {
-                Replicas = identity.Replicas,
-                ServiceName = identity.Name,
-                // A pod that never became ready must not block the rollout of the next template.
-                PodManagementPolicy = "Parallel",
-                UpdateStrategy = new V1StatefulSetUpdateStrategy
+                Labels = identity.Labels(),
+                Annotations = new Dictionary<string, string>(StringComparer.Ordinal)
                 {
-                    Type = "RollingUpdate",
-                    RollingUpdate = new V1RollingUpdateStatefulSetStrategy { Partition = 0 },
-                },
-                Selector = new V1LabelSelector { MatchLabels = identity.Selector },
-                Template = new V1PodTemplateSpec
-                {
-                    Metadata = new V1ObjectMeta
-                    {
-                        Labels = identity.Labels(),
-                        Annotations = new Dictionary<string, string>(StringComparer.Ordinal)
-                        {
-                            [NodeAnnotations.ConfigHash] = jobHash,
-                        },
-                    },
-                    Spec = Pod(identity, inputs, image),
+                    [NodeAnnotations.ConfigHash] = jobHash,
                 },
             },
+            Spec = Pod(identity, inputs, image),
         };
-        return PodOverrides.Add(Rendered.Object(ResourceType.StatefulSets, statefulSet), identity.Spec.Template);
+        var statefulSet = Rendered.RollingStatefulSet(
+            identity.Metadata(identity.Name),
+            identity.Replicas,
+            serviceName: identity.Name,
+            identity.Selector,
+            template
+        );
+        return PodOverrides.Add(statefulSet, identity.Spec.Template);
     }
 
     private static V1PodSpec Pod(BackupIdentity identity, BackupInputs inputs, WorkerImage image)

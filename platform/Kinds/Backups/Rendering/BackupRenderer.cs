@@ -77,8 +77,6 @@ public static class BackupRenderer
             ResourceType.ConfigMaps,
             new V1ConfigMap
             {
-                ApiVersion = ResourceType.ConfigMaps.ApiVersion,
-                Kind = ResourceType.ConfigMaps.Kind,
                 Metadata = identity.Metadata(identity.Name),
                 Data = new Dictionary<string, string>(StringComparer.Ordinal) { [JobFile] = job },
             }
@@ -89,8 +87,6 @@ public static class BackupRenderer
             ResourceType.Services,
             new V1Service
             {
-                ApiVersion = ResourceType.Services.ApiVersion,
-                Kind = ResourceType.Services.Kind,
                 Metadata = identity.Metadata(identity.Name),
                 Spec = new V1ServiceSpec
                 {

@@ -34,8 +34,6 @@ public static class BackupToken
             ResourceType.Secrets,
             new V1Secret
             {
-                ApiVersion = ResourceType.Secrets.ApiVersion,
-                Kind = ResourceType.Secrets.Kind,
                 Metadata = identity.Metadata(KeyOf(identity.Key).Name),
                 Data = new Dictionary<string, byte[]>(StringComparer.Ordinal)
                 {

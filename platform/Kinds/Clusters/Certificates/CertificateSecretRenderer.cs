@@ -295,8 +295,6 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
             ResourceType.Secrets,
             new V1Secret
             {
-                ApiVersion = "v1",
-                Kind = "Secret",
                 Metadata = metadata,
                 Type = "Opaque",
                 Data = files.ToDictionary(

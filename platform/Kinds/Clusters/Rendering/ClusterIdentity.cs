@@ -141,27 +141,7 @@ internal sealed class ClusterIdentity
 
     public ObjectKey Key(ResourceType type, string name) => new(type, Namespace, name);
 
-    public V1ObjectMeta Metadata(string name, string? role) =>
-        new()
-        {
-            Name = name,
-            NamespaceProperty = Namespace,
-            Labels = Labels(role),
-            OwnerReferences =
-                Uid.Length == 0
-                    ? null
-                    :
-                    [
-                        new V1OwnerReference
-                        {
-                            ApiVersion = ResourceKinds.ApiVersion,
-                            Kind = KafkaCluster.KindName,
-                            Name = Name,
-                            Uid = Uid,
-                            Controller = true,
-                        },
-                    ],
-        };
+    public V1ObjectMeta Metadata(string name, string? role) => Rendered.Metadata(Cluster, Uid, name, Labels(role));
 
     public Dictionary<string, string> Labels(string? role)
     {

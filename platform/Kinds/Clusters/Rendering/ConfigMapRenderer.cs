@@ -20,13 +20,7 @@ internal static class ConfigMapRenderer
         );
         return Rendered.Object(
             ResourceType.ConfigMaps,
-            new V1ConfigMap
-            {
-                ApiVersion = "v1",
-                Kind = "ConfigMap",
-                Metadata = RoleMetadata.OfConfigMap(role),
-                Data = data,
-            }
+            new V1ConfigMap { Metadata = RoleMetadata.OfConfigMap(role), Data = data }
         );
     }
 

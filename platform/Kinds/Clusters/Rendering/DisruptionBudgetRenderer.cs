@@ -49,13 +49,7 @@ internal static class DisruptionBudgetRenderer
     private static KubeObject Render(V1ObjectMeta metadata, V1PodDisruptionBudgetSpec spec) =>
         Rendered.Object(
             ResourceType.PodDisruptionBudgets,
-            new V1PodDisruptionBudget
-            {
-                ApiVersion = ResourceType.PodDisruptionBudgets.ApiVersion,
-                Kind = ResourceType.PodDisruptionBudgets.Kind,
-                Metadata = metadata,
-                Spec = spec,
-            }
+            new V1PodDisruptionBudget { Metadata = metadata, Spec = spec }
         );
 
     /// <summary>

@@ -49,8 +49,6 @@ internal static class IngressRenderer
             ResourceType.Ingresses,
             new V1Ingress
             {
-                ApiVersion = ResourceType.Ingresses.ApiVersion,
-                Kind = ResourceType.Ingresses.Kind,
                 Metadata = metadata,
                 Spec = new V1IngressSpec
                 {

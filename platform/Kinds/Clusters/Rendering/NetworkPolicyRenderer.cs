@@ -30,8 +30,6 @@ internal static class NetworkPolicyRenderer
             ResourceType.NetworkPolicies,
             new V1NetworkPolicy
             {
-                ApiVersion = ResourceType.NetworkPolicies.ApiVersion,
-                Kind = ResourceType.NetworkPolicies.Kind,
                 Metadata = metadata,
                 Spec = new V1NetworkPolicySpec
                 {

@@ -1,5 +1,5 @@
 using System.Globalization;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rendering;
 using k8s.Models;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -63,7 +63,7 @@ internal static class OAuthSettings
             .. from listener in role.ClientListeners
             let reference = listener.OAuth?.CaSecretRef
             where reference is not null
-            select Project(reference, TrustFile(listener)),
+            select Rendered.SecretFiles(reference.Name, (reference.Key, TrustFile(listener))),
         ];
         if (sources.Count > 0)
             yield return new V1Volume
@@ -94,14 +94,4 @@ internal static class OAuthSettings
                 + $"ssl.truststore.type=\"PEM\" ssl.truststore.location=\"{TrustFolder}/{TrustFile(listener)}\";";
 
     private static string TrustFile(ListenerView listener) => $"{listener.Spec.Name}.crt";
-
-    private static V1VolumeProjection Project(SecretKeyRef reference, string file) =>
-        new()
-        {
-            Secret = new V1SecretProjection
-            {
-                Name = reference.Name,
-                Items = [new V1KeyToPath { Key = reference.Key, Path = file }],
-            },
-        };
 }

@@ -15,8 +15,6 @@ internal static class ServiceAccountRenderer
             ResourceType.ServiceAccounts,
             new V1ServiceAccount
             {
-                ApiVersion = ResourceType.ServiceAccounts.ApiVersion,
-                Kind = ResourceType.ServiceAccounts.Kind,
                 Metadata = identity.Metadata(identity.Name, null),
                 AutomountServiceAccountToken = false,
             }

@@ -143,16 +143,7 @@ internal static class ServiceRenderer
         Service(identity.Metadata(name, role), spec);
 
     private static KubeObject Service(V1ObjectMeta metadata, V1ServiceSpec spec) =>
-        Rendered.Object(
-            ResourceType.Services,
-            new V1Service
-            {
-                ApiVersion = "v1",
-                Kind = "Service",
-                Metadata = metadata,
-                Spec = spec,
-            }
-        );
+        Rendered.Object(ResourceType.Services, new V1Service { Metadata = metadata, Spec = spec });
 
     private static IEnumerable<V1ServicePort> Ports(NodeRoleView role)
     {

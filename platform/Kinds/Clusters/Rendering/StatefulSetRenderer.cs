@@ -22,8 +22,6 @@ internal static class StatefulSetRenderer
             ResourceType.StatefulSets,
             new V1StatefulSet
             {
-                ApiVersion = "apps/v1",
-                Kind = "StatefulSet",
                 Metadata = RoleMetadata.OfStatefulSet(role),
                 Spec = new V1StatefulSetSpec
                 {

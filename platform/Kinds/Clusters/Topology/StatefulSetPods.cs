@@ -105,29 +105,21 @@ internal static class StatefulSetPods
         return ToObject(ResourceType.Pods, metadata, spec);
     }
 
-    private static JsonObject OwnerOf(KubeObject statefulSet, int ordinal) =>
-        ordinal >= DetachedPods.ReplicasOf(statefulSet)
-            ? DetachedPods.ClusterReference(statefulSet, isController: true)
-            : new JsonObject
-            {
-                ["apiVersion"] = statefulSet.Key.Type.ApiVersion,
-                ["kind"] = statefulSet.Key.Type.Kind,
-                ["name"] = statefulSet.Key.Name,
-                ["uid"] = statefulSet.Uid,
-                ["controller"] = true,
-            };
+    private static JsonObject OwnerOf(KubeObject statefulSet, int ordinal)
+    {
+        if (ordinal >= DetachedPods.ReplicasOf(statefulSet))
+            return DetachedPods.ClusterReference(statefulSet, isController: true);
+        var owner = statefulSet.ToOwnerReference();
+        owner["controller"] = true;
+        return owner;
+    }
 
     private static JsonObject ToNode(JsonElement? element) => element is { } json ? JsonObject.Create(json)! : [];
 
-    private static KubeObject ToObject(ResourceType type, JsonObject metadata, JsonObject spec) =>
-        KubeObject.Of(
-            type,
-            new JsonObject
-            {
-                ["apiVersion"] = type.ApiVersion,
-                ["kind"] = type.Kind,
-                ["metadata"] = metadata,
-                ["spec"] = spec,
-            }
-        );
+    private static KubeObject ToObject(ResourceType type, JsonObject metadata, JsonObject spec)
+    {
+        var json = type.NewObject(metadata);
+        json["spec"] = spec;
+        return KubeObject.Of(type, json);
+    }
 }

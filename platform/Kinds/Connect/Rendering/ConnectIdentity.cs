@@ -30,27 +30,7 @@ internal sealed record ConnectIdentity(KafkaConnect Connect, string Uid, Connect
     public IEnumerable<PluginImage> ClassPathPlugins =>
         Connect.Spec.PluginImages?.Where(plugin => plugin.Name == Connect.Spec.Metrics?.ReporterPlugin) ?? [];
 
-    public V1ObjectMeta Metadata(string name) =>
-        new()
-        {
-            Name = name,
-            NamespaceProperty = Namespace,
-            Labels = Labels(),
-            OwnerReferences =
-                Uid.Length == 0
-                    ? null
-                    :
-                    [
-                        new V1OwnerReference
-                        {
-                            ApiVersion = ResourceKinds.ApiVersion,
-                            Kind = KafkaConnect.KindName,
-                            Name = Connect.Metadata.Name,
-                            Uid = Uid,
-                            Controller = true,
-                        },
-                    ],
-        };
+    public V1ObjectMeta Metadata(string name) => Rendered.Metadata(Connect, Uid, name, Labels());
 
     public Dictionary<string, string> Labels()
     {

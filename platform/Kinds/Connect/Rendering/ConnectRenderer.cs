@@ -45,8 +45,6 @@ public static class ConnectRenderer
                 ResourceType.ServiceAccounts,
                 new V1ServiceAccount
                 {
-                    ApiVersion = "v1",
-                    Kind = "ServiceAccount",
                     Metadata = identity.Metadata(identity.Name),
                     AutomountServiceAccountToken = false,
                 }
@@ -55,8 +53,6 @@ public static class ConnectRenderer
                 ResourceType.ConfigMaps,
                 new V1ConfigMap
                 {
-                    ApiVersion = "v1",
-                    Kind = "ConfigMap",
                     Metadata = identity.Metadata(identity.ConfigMapName),
                     Data = ConnectFiles.Render(identity),
                 }
@@ -95,13 +91,7 @@ public static class ConnectRenderer
         ];
         return Rendered.Object(
             ResourceType.Services,
-            new V1Service
-            {
-                ApiVersion = "v1",
-                Kind = "Service",
-                Metadata = identity.Metadata(name),
-                Spec = spec,
-            }
+            new V1Service { Metadata = identity.Metadata(name), Spec = spec }
         );
     }
 

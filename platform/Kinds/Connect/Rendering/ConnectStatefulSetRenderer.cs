@@ -27,43 +27,26 @@ internal static class ConnectStatefulSetRenderer
         PodOverrides.Add(RenderWithoutOverrides(identity), identity.Connect.Spec.Template);
 
     private static KubeObject RenderWithoutOverrides(ConnectIdentity identity) =>
-        Rendered.Object(
-            ResourceType.StatefulSets,
-            new V1StatefulSet
+        Rendered.RollingStatefulSet(
+            identity.Metadata(identity.Name),
+            identity.Connect.Spec.Replicas,
+            serviceName: identity.Name,
+            identity.Selector(),
+            new V1PodTemplateSpec
             {
-                ApiVersion = "apps/v1",
-                Kind = "StatefulSet",
-                Metadata = identity.Metadata(identity.Name),
-                Spec = new V1StatefulSetSpec
+                Metadata = new V1ObjectMeta
                 {
-                    Replicas = identity.Connect.Spec.Replicas,
-                    ServiceName = identity.Name,
-                    PodManagementPolicy = "Parallel",
-                    // The default partition is set explicitly, so that a manual change that pauses the rollout is
-                    // reverted.
-                    UpdateStrategy = new V1StatefulSetUpdateStrategy
+                    Labels = identity.Labels(),
+                    Annotations = new Dictionary<string, string>(
+                        JmxExporter.Annotations(identity.Connect.Spec.Metrics),
+                        StringComparer.Ordinal
+                    )
                     {
-                        Type = "RollingUpdate",
-                        RollingUpdate = new V1RollingUpdateStatefulSetStrategy { Partition = 0 },
-                    },
-                    Selector = new V1LabelSelector { MatchLabels = identity.Selector() },
-                    Template = new V1PodTemplateSpec
-                    {
-                        Metadata = new V1ObjectMeta
-                        {
-                            Labels = identity.Labels(),
-                            Annotations = new Dictionary<string, string>(
-                                JmxExporter.Annotations(identity.Connect.Spec.Metrics),
-                                StringComparer.Ordinal
-                            )
-                            {
-                                [NodeAnnotations.Version] = identity.Version,
-                                [NodeAnnotations.ConfigHash] = ConnectFiles.ConfigHash(identity),
-                            },
-                        },
-                        Spec = Pod(identity),
+                        [NodeAnnotations.Version] = identity.Version,
+                        [NodeAnnotations.ConfigHash] = ConnectFiles.ConfigHash(identity),
                     },
                 },
+                Spec = Pod(identity),
             }
         );
 

@@ -69,12 +69,5 @@ internal static class ConnectVolumes
     private static string SecretVolumeName(int index) => $"data-secret-{index}";
 
     private static V1VolumeProjection Projection((string Secret, string Key, string Name) file) =>
-        new()
-        {
-            Secret = new V1SecretProjection
-            {
-                Name = file.Secret,
-                Items = [new V1KeyToPath { Key = file.Key, Path = file.Name }],
-            },
-        };
+        Rendered.SecretFiles(file.Secret, (file.Key, file.Name));
 }

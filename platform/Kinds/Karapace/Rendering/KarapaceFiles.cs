@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
@@ -40,12 +41,12 @@ internal static class KarapaceFiles
     {
         var listener = related.ListenerFor(identity);
         if (listener is { Spec.Tls: true })
-            yield return Projection(
+            yield return Rendered.SecretFiles(
                 CertificateSecrets.TrustSecretName(related.Cluster.Metadata.Name, CaKind.Cluster),
                 (CertificateSecrets.CertificateFile, ClusterTrust)
             );
         if (related.User is { Spec.Authentication.Type: ListenerAuthenticationType.Mtls } certificateUser)
-            yield return Projection(
+            yield return Rendered.SecretFiles(
                 UserSecrets.KeyOf(certificateUser).Name,
                 (UserCertificate, UserCertificate),
                 (UserKey, UserKey)
@@ -53,14 +54,18 @@ internal static class KarapaceFiles
         // The kubelet reads each projection separately, so the name and the password must be in the same one.
         if (related.User is { Spec.Authentication.Type: ListenerAuthenticationType.ScramSha512 } user)
             yield return related.HasRotatingUserName
-                ? Projection(
+                ? Rendered.SecretFiles(
                     UserSecrets.KeyOf(user).Name,
                     (UserSecrets.PasswordFile, "password"),
                     (UserSecrets.UsernameFile, "username")
                 )
-                : Projection(UserSecrets.KeyOf(user).Name, (UserSecrets.PasswordFile, "password"));
+                : Rendered.SecretFiles(UserSecrets.KeyOf(user).Name, (UserSecrets.PasswordFile, "password"));
         if (identity.Spec.Tls is { } tls)
-            yield return Projection(tls.SecretName, (tls.Certificate, ServerCertificate), (tls.Key, ServerKey));
+            yield return Rendered.SecretFiles(
+                tls.SecretName,
+                (tls.Certificate, ServerCertificate),
+                (tls.Key, ServerKey)
+            );
         // Only registry pods connect to each other and must trust their own CA. On a proxy, trusting that CA would
         // admit unknown clients.
         if (identity is { Resource: SchemaRegistry, Spec.Tls: { } registryTls })
@@ -69,26 +74,16 @@ internal static class KarapaceFiles
             identity.Spec.Tls is
             { ClientAuthorities.SecretKeyRef: var clientCas, ClientCertificates: not ClientCertificateUse.None }
         )
-            yield return Projection(clientCas.Name, (clientCas.Key, "clients-ca.crt"));
+            yield return Rendered.SecretFiles(clientCas.Name, (clientCas.Key, "clients-ca.crt"));
         if (identity.Spec.Authentication is { Type: HttpAuthenticationType.Basic, Users.SecretKeyRef: var users })
-            yield return Projection(users.Name, (users.Key, "users"));
+            yield return Rendered.SecretFiles(users.Name, (users.Key, "users"));
         if (related.Registry?.Spec.Tls is { } registry)
             yield return OptionalCaProjection(registry.SecretName, "registry-ca.crt");
     }
 
-    private static V1VolumeProjection Projection(string secret, params (string Key, string File)[] files) =>
-        new()
-        {
-            Secret = new V1SecretProjection
-            {
-                Name = secret,
-                Items = [.. files.Select(file => new V1KeyToPath { Key = file.Key, Path = file.File })],
-            },
-        };
-
     private static V1VolumeProjection OptionalCaProjection(string secret, string file)
     {
-        var projection = Projection(secret, (CaFile, file));
+        var projection = Rendered.SecretFiles(secret, (CaFile, file));
         projection.Secret.Optional = true;
         return projection;
     }

@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
@@ -63,28 +64,11 @@ internal sealed record KarapaceIdentity(Resource Resource, HttpService Spec, int
             ["app.kubernetes.io/managed-by"] = MetadataKeys.FieldManager,
         };
 
-    public V1ObjectMeta Metadata(string name, IReadOnlyDictionary<string, string>? annotations = null) =>
-        new()
-        {
-            Name = name,
-            NamespaceProperty = Namespace,
-            Labels = Labels(),
-            Annotations = annotations is { Count: > 0 }
-                ? new Dictionary<string, string>(annotations, StringComparer.Ordinal)
-                : null,
-            OwnerReferences =
-                Uid.Length == 0
-                    ? null
-                    :
-                    [
-                        new V1OwnerReference
-                        {
-                            ApiVersion = ResourceKinds.ApiVersion,
-                            Kind = Resource.GetType().Name,
-                            Name = Resource.Metadata.Name,
-                            Uid = Uid,
-                            Controller = true,
-                        },
-                    ],
-        };
+    public V1ObjectMeta Metadata(string name, IReadOnlyDictionary<string, string>? annotations = null)
+    {
+        var metadata = Rendered.Metadata(Resource, Uid, name, Labels());
+        if (annotations is { Count: > 0 })
+            metadata.Annotations = new Dictionary<string, string>(annotations, StringComparer.Ordinal);
+        return metadata;
+    }
 }

@@ -91,13 +91,7 @@ internal static class KarapaceNetworking
     ) =>
         Rendered.Object(
             ResourceType.Services,
-            new V1Service
-            {
-                ApiVersion = "v1",
-                Kind = "Service",
-                Metadata = identity.Metadata(name, annotations),
-                Spec = spec,
-            }
+            new V1Service { Metadata = identity.Metadata(name, annotations), Spec = spec }
         );
 
     private static V1ServicePort Port(KarapaceIdentity identity) =>

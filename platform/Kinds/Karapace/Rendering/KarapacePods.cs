@@ -36,31 +36,15 @@ internal static class KarapacePods
         ListenerView listener
     ) =>
         PodOverrides.Add(
-            Rendered.Object(
-                ResourceType.StatefulSets,
-                new V1StatefulSet
+            Rendered.RollingStatefulSet(
+                identity.Metadata(identity.Name),
+                identity.Spec.Replicas,
+                identity.HeadlessServiceName,
+                identity.Selector,
+                new V1PodTemplateSpec
                 {
-                    ApiVersion = "apps/v1",
-                    Kind = "StatefulSet",
-                    Metadata = identity.Metadata(identity.Name),
-                    Spec = new V1StatefulSetSpec
-                    {
-                        Replicas = identity.Spec.Replicas,
-                        ServiceName = identity.HeadlessServiceName,
-                        // A pod that never became ready must not block the rollout of the next template.
-                        PodManagementPolicy = "Parallel",
-                        UpdateStrategy = new V1StatefulSetUpdateStrategy
-                        {
-                            Type = "RollingUpdate",
-                            RollingUpdate = new V1RollingUpdateStatefulSetStrategy { Partition = 0 },
-                        },
-                        Selector = new V1LabelSelector { MatchLabels = identity.Selector },
-                        Template = new V1PodTemplateSpec
-                        {
-                            Metadata = new V1ObjectMeta { Labels = identity.Labels() },
-                            Spec = Pod(identity, related, listener),
-                        },
-                    },
+                    Metadata = new V1ObjectMeta { Labels = identity.Labels() },
+                    Spec = Pod(identity, related, listener),
                 }
             ),
             identity.Spec.Template

@@ -88,8 +88,6 @@ public static class UserSecrets
             ResourceType.Secrets,
             new V1Secret
             {
-                ApiVersion = "v1",
-                Kind = "Secret",
                 Metadata = new V1ObjectMeta
                 {
                     Name = KeyOf(user).Name,
@@ -103,14 +101,12 @@ public static class UserSecrets
                     OwnerReferences =
                     [
                         .. otherOwners ?? [],
-                        new V1OwnerReference
-                        {
-                            ApiVersion = ResourceKinds.ApiVersion,
-                            Kind = KafkaUser.KindName,
-                            Name = user.Metadata.Name,
-                            Uid = uid,
-                            Controller = otherOwners?.Any(owner => owner.Controller == true) != true,
-                        },
+                        Rendered.Owner(
+                            KafkaUser.KindName,
+                            user.Metadata.Name,
+                            uid,
+                            isController: otherOwners?.Any(owner => owner.Controller == true) != true
+                        ),
                     ],
                 },
                 Type = "Opaque",
