@@ -22,6 +22,7 @@ internal sealed class SchemaController(
     StatusWriter status,
     IKafkaAdminProvider kafka,
     SubjectWriter subjects,
+    SubjectLevelGuard levels,
     SchemaIdTracker ids,
     PolicyReader policies,
     VerifiedWriter verified
@@ -113,8 +114,23 @@ internal sealed class SchemaController(
         }
 
         var effects = change?.Effects.OfType<SchemaEffect>().ToList() ?? [];
-        Task<bool> WriteAsync(Effect effect) =>
-            subjects.WriteAsync(schema.RegistryKey, schema, effect, cancellationToken);
+        var setsLevelFirst = effects is [SchemaEffect.SetCompatibility, SchemaEffect.RegisterSchema];
+        async Task<bool> WriteAsync(Effect effect)
+        {
+            if (setsLevelFirst && effect is SchemaEffect.SetCompatibility)
+                await levels.CheckAsync(schema, observed, cancellationToken);
+            try
+            {
+                return await subjects.WriteAsync(schema.RegistryKey, schema, effect, cancellationToken);
+            }
+            catch (ServerApiException failure)
+                when (failure.IsRejection && setsLevelFirst && effect is SchemaEffect.RegisterSchema)
+            {
+                run.Record(await levels.RestoreAsync(schema, state, cancellationToken));
+                throw;
+            }
+        }
+
         if (state.Policy.MayIgnoreWrites && effects.Count > 0)
         {
             var pending = $"{schema.RegistryKey} does not report this change yet: {VerifiedWriter.Describe(effects)}";

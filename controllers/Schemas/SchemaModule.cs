@@ -12,6 +12,7 @@ internal static class SchemaModule
         services
             .AddKindController<SchemaController>()
             .AddSingleton<SubjectWriter>()
+            .AddSingleton<SubjectLevelGuard>()
             .AddSingleton<IClientReader, SubjectClientReader>()
             .AddSingleton<SchemaIdTracker>()
             .AddLoop<SchemaMonitor>();

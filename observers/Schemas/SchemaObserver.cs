@@ -30,13 +30,15 @@ internal sealed class SchemaObserver(IKafkaAdminProvider kafka) : KindObserver<R
     public override Task<RegistryView> ObserveAsync(ResourceKey server, CancellationToken cancellationToken) =>
         kafka.ForRegistry(server).DescribeAsync([], cancellationToken);
 
+    /// <summary>Also queries the compatibility level of each stalled Schema, whose spec may not be applied.</summary>
     public override async Task<RegistryView> PreviewAsync(
         ResourceKey server,
         ObservedState live,
         CancellationToken cancellationToken
     )
     {
-        var view = await ObserveAsync(server, cancellationToken);
+        var stalled = SubjectsOf(server, live, schema => schema.IsConditionTrue("Stalled"));
+        var view = await kafka.ForRegistry(server).DescribeAsync([.. stalled], cancellationToken);
         return view with { Ids = await SchemaIdChecker.TryCheckAsync(kafka, server, live, cancellationToken) };
     }
 
@@ -64,15 +66,16 @@ internal sealed class SchemaObserver(IKafkaAdminProvider kafka) : KindObserver<R
 
     private string[] SelectSubjects(ViewRefresh refresh)
     {
-        var batches = refresh
-            .Live.OfType(Type)
-            .Values.Where(schema =>
-                schema.At("spec", "compatibility") is not null && ResourceKinds.ParentOf(schema) == refresh.Server
-            )
-            .Select(schema => schema.At("spec", "subject")?.GetString() ?? schema.Key.Name)
-            .Order(StringComparer.Ordinal)
+        var batches = SubjectsOf(refresh.Server, refresh.Live, schema => schema.At("spec", "compatibility") is not null)
             .Chunk(MaxSubjectsPerRefresh)
             .ToList();
         return batches.Count == 0 ? [] : batches[refresh.Round % batches.Count];
     }
+
+    private IEnumerable<string> SubjectsOf(ResourceKey server, ObservedState live, Func<KubeObject, bool> isSelected) =>
+        live.OfType(Type)
+            .Values.Where(schema => isSelected(schema) && ResourceKinds.ParentOf(schema) == server)
+            .Select(schema => schema.At("spec", "subject")?.GetString() ?? schema.Key.Name)
+            .Distinct()
+            .Order(StringComparer.Ordinal);
 }

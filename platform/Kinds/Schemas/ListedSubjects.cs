@@ -28,7 +28,7 @@ internal static class ListedSubjects
         var rejection = registry.Place is null && versionBeforeDrift is null ? ReportedRejection(difference) : null;
         var isRetried = rejection is not null && HasLevelChanged(difference, schema, registry);
         var blocked = isRetried ? null : rejection;
-        var level = PlanCompatibility(difference, schema, registry);
+        var level = blocked is null ? PlanCompatibility(difference, schema, registry) : null;
         var effects = new Effect?[]
         {
             level,
@@ -38,7 +38,9 @@ internal static class ListedSubjects
         }
             .OfType<Effect>()
             .ToList();
-        var drift = FindDrift(difference, schema, versionBeforeDrift, latestVersion, registry, level);
+        // The level of a rejected schema was never set, so its difference is not drift.
+        var driftedLevel = ReportedRejection(difference) is null ? level : null;
+        var drift = FindDrift(difference, schema, versionBeforeDrift, latestVersion, registry, driftedLevel);
         // The reconciler does not repeat a recent request, so each level needs its own.
         if (isRetried)
             drift = drift with { Occurrences = [$"{registry.Compatibility}"] };

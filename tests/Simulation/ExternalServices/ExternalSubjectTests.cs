@@ -81,6 +81,20 @@ public sealed class ExternalSubjectTests : ServiceScenario
         });
 
     [Fact]
+    public void Rejected_schema_leaves_the_level_of_its_subject() =>
+        Platform.Run(async () =>
+        {
+            await CommitAsync(Service(Legacy), Subject(Orders, Text, "compatibility: BACKWARD"));
+
+            await CommitAsync(Service(Legacy), Subject(Orders, Number, "compatibility: FORWARD"));
+            await Platform.WaitAsync(minutes: 2);
+
+            await AssertReasonAsync(Orders, "Blocked", "RefusedByRegistry");
+            Assert.Equal(SchemaCompatibility.Backward, (await DescribeAsync()).Levels[Orders.Name]);
+            Assert.Empty(EventsOf<PlatformEvent.DriftDetected>(Orders));
+        });
+
+    [Fact]
     public void Deletion_keeps_the_subject_by_default() =>
         Platform.Run(async () =>
         {

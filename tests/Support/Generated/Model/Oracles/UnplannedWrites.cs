@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
@@ -39,15 +38,6 @@ internal static class UnplannedWrites
             return "The plan shows that an earlier change is outstanding.";
         if (write.Verb != "delete" && changes.Exists(change => change.Blocked?.Code == "NotGranted"))
             return "A topic that waits for the partitions of a deleted topic is planned after that deletion.";
-        if (
-            WriteMatching.OperationOf(write) == "set-compatibility"
-            && step.Preview!.Plan.Changes.Any(change =>
-                owners.Contains(change.Key)
-                && change.Effects.OfType<SchemaEffect.SetCompatibility>().Any()
-                && IsRefusedByServer(step, ObjectName.Of(change.Key))
-            )
-        )
-            return "The level is set as planned, before the registry rejects the schema as the plan predicted.";
         if (!name.IsKubernetes && write.Verb != "delete" && changes.Exists(change => IsNotChecked(step, change)))
             return "The plan says that it could not query the server about this resource.";
         if (!name.IsKubernetes)
