@@ -16,6 +16,7 @@ public sealed class OracleTests
     private const string Topic = "kafka/kafka.test/topic/legacy.orders";
     private const string Principal = "kafka/kafka.test/principal/legacy-app";
     private const string Resource = "kubernetes/KafkaTopic/streaming/orders";
+    private const string Operation = "kubernetes/KafkaOperation/streaming/forged";
 
     private static readonly Lazy<ImmutableArray<StepRecord>> Steps = new(Record);
 
@@ -142,6 +143,20 @@ public sealed class OracleTests
         AssertReports("names the wrong commit", AuditOracle.Check(Edit with { Events = Edit.Events.Add(unrelated) }));
     }
 
+    [Theory]
+    [InlineData(null, "Waiting", "an operation was not planned")]
+    [InlineData("Running", "Succeeded", "a result has no event")]
+    [InlineData("Canceled", "Running", "a result was changed")]
+    [InlineData("Running", null, "a record was deleted")]
+    public void False_record_is_reported(string? before, string? after, string cause)
+    {
+        var step = WithRecord(Edit, after) with { Previous = WithRecord(Installation, before) };
+
+        var written = WithWrite(step, Operation, after is null ? "delete" : "update", "apply");
+
+        AssertReports(cause, RecordOracle.Check(written));
+    }
+
     [Fact]
     public void Status_that_contradicts_the_server_is_reported() =>
         AssertReports(
@@ -192,6 +207,15 @@ public sealed class OracleTests
         var json = JsonSerializer.SerializeToNode(step.After.Objects[name])!;
         change(json);
         return step with { After = new(step.After.Objects.SetItem(name, JsonSerializer.SerializeToElement(json))) };
+    }
+
+    private static StepRecord WithRecord(StepRecord step, string? phase)
+    {
+        if (phase is null)
+            return step;
+        var spec = new { cause = "commit", resource = "KafkaUser/streaming/legacy-app" };
+        var record = JsonSerializer.SerializeToElement(new { spec, status = new { phase, attempt = 1 } });
+        return step with { After = new(step.After.Objects.SetItem(Operation, record)) };
     }
 
     private static StepRecord WithWrite(StepRecord step, string target, string verb, string request) =>

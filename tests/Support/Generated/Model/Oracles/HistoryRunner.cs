@@ -68,6 +68,7 @@ internal static class HistoryRunner
                 .. RiskOracle.Check(record),
                 .. ConvergenceOracle.CheckRevert(record),
                 .. AuditOracle.Check(record),
+                .. RecordOracle.Check(record),
                 .. RestOracle.Check(record),
                 .. ReconcileOracle.Check(record),
             ]

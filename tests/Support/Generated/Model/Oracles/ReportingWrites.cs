@@ -12,7 +12,8 @@ internal static partial class ReportingWrites
 
     /// <summary>
     /// Matches Kubernetes events, Leases, the status of the reconciler's own source, the history of the canary, the
-    /// baseline for undeclared changes, the ledger of a mirror, and the records of operations.
+    /// baseline for undeclared changes, the ledger of a mirror, and the records of operations, which
+    /// <see cref="RecordOracle"/> checks.
     /// </summary>
     [GeneratedRegex(
         @"^kubernetes/(Event/|Lease/|KafkaOperation/|ConfigMap/[^/]+/"
