@@ -22,7 +22,7 @@ internal static class AuditOracle
             var candidates = WriteMatching.OwnersOf(step, write.Target).SelectMany(owner => events[owner]);
             var isRecorded = ObjectName.Parse(write.Target).IsKubernetes
                 ? candidates.Any(found => RecordsKubernetesWrite(found, write))
-                    || (BackgroundWrites.Explain(step, write) is not null && !IsCertificate(write))
+                    || BackgroundWrites.Explain(step, write) is not null
                 : candidates.Any(found => RecordsServerWrite(found, write));
             if (!isRecorded)
                 yield return new Failure($"audit: {WriteMatching.CategoryOf(write)} has no event", $"{write}");
@@ -57,15 +57,14 @@ internal static class AuditOracle
     /// <summary>A block only marks its own resource, and so does the end of a deletion that a user requested.</summary>
     private static bool RecordsKubernetesWrite(PlatformEvent found, PlatformWrite write) =>
         found is PlatformEvent.ChangeRequested
-        || (found is PlatformEvent.WriteStarted { Operation: "update-certificates" } && IsCertificate(write))
+        || (
+            found is PlatformEvent.WriteStarted { Operation: "update-certificates" }
+            && WriteMatching.IsCertificate(write)
+        )
         || (
             found is PlatformEvent.ChangeBlocked or PlatformEvent.ChangeUnblocked
             && write.Target == ObjectName.Of(found.About)
         );
-
-    private static bool IsCertificate(PlatformWrite write) =>
-        ObjectName.Parse(write.Target) is { Sort: "Secret" } secret
-        && secret.Name.Split('-') is [.., "certs" or "ca"] or [.., "ca", "key"];
 
     private static bool RecordsServerWrite(PlatformEvent found, PlatformWrite write)
     {

@@ -19,9 +19,8 @@ internal static class BackgroundWrites
                 "The PVC that a user provides for a backup gets the label that protects its namespace.",
             ("PersistentVolumeClaim", "update") when HasMark(step.Before) && !HasMark(step.After) =>
                 "The PVC of a cluster that has returned loses the mark of its deletion.",
-            ("Secret", not "delete") when IsOwnedBy("KafkaCluster") && !IsOwnerDenied() =>
-                "The CAs and the certificates of a cluster are issued and renewed when they are needed.",
-            ("Secret", "update") when (IsOwnedBy("KafkaUser") || IsOwnedBy("KafkaMirror")) && KeepsPassword() =>
+            ("Secret", "update")
+                when (IsOwnedBy("KafkaUser") || IsOwnedBy("KafkaMirror")) && KeepsPassword() && FollowsChange() =>
                 "The Secret of a user or a mirror follows the listeners and the CAs of its cluster.",
             _ when write.Detail == "release" && name.Resource is { } key && step.WasDeletedByAdministrator(key) =>
                 "Removing a finalizer only completes the deletion that an administrator requested.",
@@ -48,9 +47,18 @@ internal static class BackgroundWrites
                 .SelectMany(owner => step.Before.Get(ObjectName.Of(owner)).Items("spec", "retiredBrokers"))
                 .Any();
 
-        bool IsOwnerDenied() =>
-            step is { IsRejected: false, IsImpaired: false, Preview: { } preview }
-            && WriteMatching.OwnersOf(step, write.Target).Any(owner => PlannedWork.IsDenied(preview, owner));
+        // Only the plan of a commit that is applied shows which resources change.
+        bool FollowsChange() =>
+            step is not { IsRejected: false, IsImpaired: false, Preview: { } preview }
+            || WriteMatching
+                .OwnersOf(step, write.Target)
+                .SelectMany(owner =>
+                    step.Active.ReferencesOf(owner).Concat(step.PreviousActive.ReferencesOf(owner)).Append(owner)
+                )
+                .Any(key =>
+                    PlannedWork.Possible(preview).Any(change => change.Key == key)
+                    || preview.Plan.Outstanding.Any(work => work.Key == key)
+                );
 
         bool KeepsPassword() =>
             step.Before.Get(write.Target).Text("data", "password") is not { } old

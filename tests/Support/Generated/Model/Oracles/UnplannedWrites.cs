@@ -98,6 +98,12 @@ internal static class UnplannedWrites
         if (write.Verb != "delete" && changes.Exists(change => RefersToNewResource(step, change.Key)))
             return "The generated objects cannot be rendered before the resources that they depend on exist.";
         if (
+            write.Verb != "delete"
+            && WriteMatching.IsCertificate(write)
+            && (step.IsImpaired || changes.Exists(change => change.Key.Kind == "KafkaCluster"))
+        )
+            return "A plan reads no Secrets, so it names only the change of the cluster that needs the certificates.";
+        if (
             (name.Sort, write.Verb) is ("Secret", "delete")
             && name.Name.Split('-') is [.., "certs" or "mirror"]
             && changes.Exists(change => change.Key.Kind is "KafkaCluster" or "KafkaConnect")

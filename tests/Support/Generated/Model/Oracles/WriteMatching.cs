@@ -61,6 +61,11 @@ internal static class WriteMatching
             ? $"{write.Verb} {name.Sort}"
             : OperationOf(write);
 
+    /// <summary>Returns whether a write is to a Secret with the CAs or the certificates of a cluster.</summary>
+    public static bool IsCertificate(PlatformWrite write) =>
+        ObjectName.Parse(write.Target) is { Sort: "Secret" } secret
+        && secret.Name.Split('-') is [.., "certs" or "ca"] or [.., "ca", "key"];
+
     /// <summary>Returns whether the one-line description of an effect accounts for a write to a server.</summary>
     public static bool IsDescribedBy(PlatformWrite write, string effect)
     {
