@@ -69,20 +69,17 @@ public static class DetachedPods
     /// Makes the KafkaCluster the controller of a pod, or lets the StatefulSet adopt the pod again. The patch replaces
     /// all owners, so it requires that the pod has not changed.
     /// </summary>
-    internal static KubeObject OwnerPatch(KubeObject pod, KubeObject statefulSet, bool isDetached)
-    {
-        var cluster = ClusterReference(statefulSet, isDetached);
-        var others = pod.At("metadata", "ownerReferences")
-            .Items()
-            .Where(owner => owner.Text("uid") != (string?)cluster["uid"])
-            .Select(owner => JsonObject.Create(owner));
-        var metadata = new JsonObject
-        {
-            ["resourceVersion"] = pod.ResourceVersion,
-            ["ownerReferences"] = new JsonArray([.. others, cluster]),
-        };
-        return pod.ToApplyPatch("metadata", metadata);
-    }
+    internal static KubeObject OwnerPatch(KubeObject pod, KubeObject statefulSet, bool isDetached) =>
+        WithOwners(pod, [.. OwnersBesidesCluster(pod, statefulSet), ClusterReference(statefulSet, isDetached)]);
+
+    /// <summary>
+    /// Returns the patch that removes the KafkaCluster from the owners of a pod that its StatefulSet has adopted, or
+    /// null. Until then, that reference keeps the pod from outliving a deleted cluster.
+    /// </summary>
+    internal static KubeObject? PlanRelease(KubeObject pod, KubeObject statefulSet) =>
+        ControllerOf(pod) == statefulSet.Uid && pod.IsOwnedBy(ClusterUidOf(statefulSet))
+            ? WithOwners(pod, [.. OwnersBesidesCluster(pod, statefulSet)])
+            : null;
 
     internal static JsonObject ClusterReference(KubeObject statefulSet, bool isController)
     {
@@ -103,6 +100,21 @@ public static class DetachedPods
             .Where(owner => owner.At("controller")?.GetBoolean() == true)
             .Select(owner => owner.Text("uid"))
             .FirstOrDefault();
+
+    private static string ClusterUidOf(KubeObject statefulSet) =>
+        (string)ClusterReference(statefulSet, isController: false)["uid"]!;
+
+    private static IEnumerable<JsonObject?> OwnersBesidesCluster(KubeObject pod, KubeObject statefulSet) =>
+        pod.At("metadata", "ownerReferences")
+            .Items()
+            .Where(owner => owner.Text("uid") != ClusterUidOf(statefulSet))
+            .Select(owner => JsonObject.Create(owner));
+
+    private static KubeObject WithOwners(KubeObject pod, JsonArray owners) =>
+        pod.ToApplyPatch(
+            "metadata",
+            new JsonObject { ["resourceVersion"] = pod.ResourceVersion, ["ownerReferences"] = owners }
+        );
 
     private static int CountWithoutGap(IEnumerable<int> ordinals) =>
         ordinals.TakeWhile((ordinal, index) => ordinal == index).Count();

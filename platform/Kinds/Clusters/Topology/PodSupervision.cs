@@ -10,7 +10,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Topology;
 /// </summary>
 /// <param name="Missing">The PVCs and pods to create, in order.</param>
 /// <param name="Surplus">The pods to delete.</param>
-/// <param name="Returning">The patches that let the StatefulSet adopt pods that are no longer detached.</param>
+/// <param name="Returning">The patches that hand the pods that are no longer detached back to the StatefulSet.</param>
 public sealed record PodSupervision(
     ImmutableArray<KubeObject> Missing,
     ImmutableArray<KubeObject> Surplus,
@@ -56,6 +56,8 @@ public sealed record PodSupervision(
                 surplus.Add(pod);
             else if (isDetached && !detached.Contains(view.Ordinal))
                 returning.Add(DetachedPods.OwnerPatch(pod, statefulSet, isDetached: false));
+            else if (DetachedPods.PlanRelease(pod, statefulSet) is { } release)
+                returning.Add(release);
         }
 
         var missing = (isStuck ? members : detached).SelectMany(ordinal => FindMissing(statefulSet, ordinal, observed));

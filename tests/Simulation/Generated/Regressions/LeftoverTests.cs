@@ -76,6 +76,25 @@ public sealed class LeftoverTests
         Assert.True(steps[2].After.Get($"{Secrets}orders-cluster-ca-key").Exists());
     }
 
+    [Fact]
+    public void Pod_that_returns_to_its_StatefulSet_has_no_other_owner()
+    {
+        const string pod = "kubernetes/Pod/streaming/orders-brokers-2";
+        var history = new WrittenHistory("three-brokers");
+        var original = history.Manifests;
+
+        var steps = history
+            .Edit("KafkaCluster", cluster => cluster["spec"]!["retiredBrokers"] = new JsonArray(1))
+            .Commit(original)
+            .Run();
+
+        Assert.Equal(["KafkaCluster"], OwnersAfter(1));
+        Assert.Equal(["StatefulSet"], OwnersAfter(2));
+
+        List<string?> OwnersAfter(int step) =>
+            steps[step].After.Get(pod).Items("metadata", "ownerReferences").ConvertAll(owner => owner.Text("kind"));
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

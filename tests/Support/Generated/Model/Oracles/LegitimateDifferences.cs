@@ -320,19 +320,6 @@ internal static partial class LegitimateDifferences
             When = (difference, step) => difference.Left is null && Leftovers.IsRetainedSecret(difference.Name, step),
         },
         new("Pod", @"metadata\.generateName", "Only a StatefulSet sets it, and a detached or adopted pod keeps it."),
-        new("Pod", @"metadata\.ownerReferences\[.*", "A pod that was detached keeps its cluster as a second owner.")
-        {
-            When = (difference, step) =>
-                step.History.Any(earlier =>
-                    earlier
-                        .After.Get(difference.Name)
-                        .Items("metadata", "ownerReferences")
-                        .Exists(owner => owner.Text("kind") == "KafkaCluster")
-                )
-                && step.After.Get(difference.Name)
-                    .Items("metadata", "ownerReferences")
-                    .Exists(owner => owner.Text("kind") == "StatefulSet" && owner.Text("controller") == "true"),
-        },
         new("PersistentVolumeClaim", "", "A retained PVC is deleted with its namespace.")
         {
             When = (difference, step) =>
