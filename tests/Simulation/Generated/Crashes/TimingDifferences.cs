@@ -23,10 +23,6 @@ internal static partial class TimingDifferences
         if (isInterrupted && difference is { Category: "KafkaOperation spec.commit", Left: { } first, Right: { } last })
             return string.CompareOrdinal(first, last) < 0;
 
-        // The next commit must scale from the brokers that exist.
-        if (isInterrupted && difference.Name.Contains("/scaling-", StringComparison.Ordinal))
-            return difference is { Path: "", Left: null };
-
         // While a machine is lost, a change alternates between waiting and having given up.
         var ready = reference.Get(difference.Name).Condition("Ready").Text("message") ?? "";
         if (ready.Contains("cause: machine", StringComparison.Ordinal) && ProgressCondition().IsMatch(difference.Path))

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 
@@ -31,6 +32,27 @@ public sealed class WaitingChangeTests
             .Run();
 
         Assert.Contains("a running replica of orders.v1-", string.Concat(steps[^1].Problems), StringComparison.Ordinal);
+    }
+
+    /// <summary>With three replicas, no other broker can take those of the drained one.</summary>
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void Request_for_a_drain_is_removed_or_reported(int replicas)
+    {
+        var history = new WrittenHistory("three-brokers").Edit("KafkaTopic", topic =>
+            topic["spec"]!["replicationFactor"] = replicas
+        );
+
+        var last = history
+            .Cause(new Incident.ResourceAnnotated(Cluster, "gitopskafka.io/rebalance", "drain=1"))
+            .Commit(history.Manifests)
+            .Run()[^1];
+
+        var request = last
+            .After.Get(ObjectName.Of(Cluster))
+            .Field("metadata", "annotations", "gitopskafka.io/rebalance");
+        Assert.True(!request.Exists() || last.IsReported(Cluster));
     }
 
     private static void ScaleAndReconfigure(JsonNode cluster)

@@ -46,6 +46,7 @@ internal sealed class JournaledKafkaAdmin(
             "set-password",
             () => _admin.SetPasswordAsync(user, password, iterations, cancellationToken),
             hasHiddenEffect: !cluster.Accepts(user, password.Reveal())
+                || cluster.Users.View(user).GetValueOrDefault(user)?.Iterations != iterations
         );
 
     public override Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken) =>

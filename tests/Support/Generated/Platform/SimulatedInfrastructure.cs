@@ -167,6 +167,8 @@ internal sealed partial class SimulatedInfrastructure
                "topology.kubernetes.io/zone": "zone-{{number}}", "topology.kubernetes.io/region": "region-0"} },
              "status": {"addresses": [{"type": "InternalIP", "address": "10.0.0.{{number + 1}}"},
                {"type": "ExternalIP", "address": "203.0.113.{{number + 1}}"},
+               {"type": "InternalDNS", "address": "node-{{number}}.internal.test"},
+               {"type": "ExternalDNS", "address": "node-{{number}}.external.test"},
                {"type": "Hostname", "address": "node-{{number}}"}] } }
             """
         );

@@ -119,15 +119,6 @@ internal static class InvisibleEdits
         },
         new(
             "KafkaCluster",
-            @"listeners\[\]\.external\.addressType",
-            "A simulated machine has no DNS name, so the preference falls back to its internal address."
-        )
-        {
-            When = (_, edit) =>
-                new[] { edit.Before, edit.After }.Any(type => type?.Contains("DNS", StringComparison.Ordinal) == true),
-        },
-        new(
-            "KafkaCluster",
             @"listeners\[\]\.external\.certificateAndKey\.(certificate|key)",
             "The generated Secrets have the same certificate under each of their keys."
         ),
@@ -146,14 +137,6 @@ internal static class InvisibleEdits
         new("KafkaUser", @"authentication\.rotation", "Its only field acts in the next rotation.")
         {
             When = (_, edit) => edit is { Before: not null, After: not null },
-        },
-        new(
-            "KafkaUser",
-            @"authentication\.iterations",
-            "A snapshot has no iteration counts, so only the write shows it."
-        )
-        {
-            When = (step, _) => step.Writes.Any(write => WriteMatching.OperationOf(write) == "set-password"),
         },
         new("KafkaUser", @"authentication\.iterations", "The default is 4096, and an external cluster keeps its count.")
         {

@@ -18,7 +18,7 @@ internal static class Leftovers
         var name = ObjectName.Parse(claim);
         var owner = WriteMatching.OwnersInKubernetes(step.After, claim).FirstOrDefault();
         if (owner is not { Kind: "KafkaCluster" } || name.Name.Split('-') is not [.., var role, var ordinal])
-            return true;
+            return false;
         var pod = $"kubernetes/Pod/{name.Scope}/{owner.Name}-{role}-{ordinal}";
         var removal = step.History.FirstOrDefault(earlier => earlier.Before.Get(pod).Exists()) ?? step;
         var remaining = removal.After.Get(ObjectName.Of(owner));

@@ -267,13 +267,6 @@ internal static partial class LegitimateDifferences
                 && step.History.Any(earlier => earlier.Active.Declaring(difference.Name).Any())
                 && !Leftovers.WasDueForDeletion(difference.Name, step),
         },
-        new(@"\w+", @"metadata\.annotations\.gitopskafka\.io/rebalance", "An administrator has set it.")
-        {
-            When = (difference, step) =>
-                step
-                    .AllIncidents.OfType<Incident.ResourceAnnotated>()
-                    .Any(annotated => ObjectName.Of(annotated.Resource) == difference.Name),
-        },
         new(
             "KafkaTopic|KafkaUser|Schema|KafkaConnector",
             @"status\.(conditions\[\w+\]\.(reason|message)|userName)",
