@@ -26,6 +26,10 @@ internal sealed class ThrowawayApprovals(TimeProvider time)
         var repeated = revision
             .Resources.Values.Where(desired => desired.Manifest.Annotation(MetadataKeys.Approve) == Value)
             .Where(desired => !arrived.Approvals.ContainsKey(desired.Key))
+            // Setting the field again on a live cluster needs a new value, as the plan says.
+            .Where(desired =>
+                observed.FindIfObserved(desired.Manifest.Key) is not { } live || ThrowawayClusters.IsSetIn(live)
+            )
             .ToImmutableDictionary(desired => desired.Key, _ => new GrantedApproval(Value, "the approver"));
         var result = repeated.IsEmpty ? arrived : arrived with { Approvals = arrived.Approvals.AddRange(repeated) };
         _last = (arrived, revision, result);

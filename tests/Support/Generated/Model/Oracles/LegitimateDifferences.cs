@@ -269,7 +269,7 @@ internal static partial class LegitimateDifferences
         },
         new(
             "KafkaTopic|KafkaUser|Schema|KafkaConnector",
-            @"status\.(conditions\[\w+\]\.(reason|message)|userName)",
+            @"status\.(conditions\[\w+\]\.(reason|message)|userName|topicId)",
             "In the mode Observe, the status still records that a resource was managed before."
         )
         {
