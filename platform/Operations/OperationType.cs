@@ -40,11 +40,12 @@ public class OperationType(string name)
     /// <summary>What a person must know instead of the advice to revert; null if a revert ends the operation.</summary>
     public virtual string? WayOut => null;
 
+    /// <summary>Searches all kinds, because a migrated record without a resource names its server instead.</summary>
     /// <returns>Null for a type that this release does not have.</returns>
     public static OperationType? Of(KafkaOperation record) =>
         ResourceKinds
-            .Get(record.Resource.Kind)
-            .Operations.Append(ApprovalOperation.Instance)
+            .All.SelectMany(kind => kind.Operations)
+            .Append(ApprovalOperation.Instance)
             .Append(DelayedDeletionOperation.Instance)
             .FirstOrDefault(type => type.Name == record.Spec.Type);
 

@@ -37,6 +37,22 @@ public sealed class ResetLedgerTests
         });
 
     [Fact]
+    public void Started_reset_that_is_no_longer_requested_gets_a_result() =>
+        Run(async group =>
+        {
+            const string Started = """
+                [{"id": "first", "state": "Started", "time": "2025-12-01T00:00:00Z",
+                  "moves": [{"topic": "removed", "partition": 0, "from": 50, "to": 0}]}]
+                """;
+            await group.CommitAsync(spec: null);
+            await CreateLedgerAsync(group, "legacy", Started);
+
+            await WaitAsync(group, minutes: 5);
+
+            Assert.Equal(["first Unconfirmed"], RecordsOf(group));
+        });
+
+    [Fact]
     public void Ledger_concludes_a_reset_that_is_already_waiting() =>
         Run(async group =>
         {
