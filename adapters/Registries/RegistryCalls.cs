@@ -29,6 +29,9 @@ internal sealed class RegistryCalls(Func<CancellationToken, Task<HttpClient>> co
     /// <summary>The <see cref="ServerApiException.Reason"/> of a request that timed out.</summary>
     public string? TimeoutReason { get; init; }
 
+    /// <summary>Whether the URL of the last request selects a context, with which the registry qualifies all subjects.</summary>
+    public bool SelectsContext { get; private set; }
+
     public static string PathOf(string subject) => $"subjects/{PathSegment.Of(subject)}";
 
     /// <summary>Reads a list.</summary>
@@ -66,6 +69,7 @@ internal sealed class RegistryCalls(Func<CancellationToken, Task<HttpClient>> co
         try
         {
             var client = _client ??= await connect(cancellationToken);
+            SelectsContext = client.BaseAddress?.AbsolutePath.Contains("/contexts/", StringComparison.Ordinal) == true;
             using var request = new HttpRequestMessage(method, new Uri(path, UriKind.Relative))
             {
                 Content = body is null ? null : ContentOf(body),

@@ -378,8 +378,11 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
     /// Drops a version of another context. Confluent Schema Registry searches all contexts if the default one has no
     /// match for an unqualified subject.
     /// </summary>
-    private static JsonElement? InContextOf(string subject, JsonElement? version) =>
-        version is { } found && !HasContext(subject) && HasContext(Optional<string>(found, "subject") ?? subject)
+    private JsonElement? InContextOf(string subject, JsonElement? version) =>
+        version is { } found
+        && !calls.SelectsContext
+        && !HasContext(subject)
+        && HasContext(Optional<string>(found, "subject") ?? subject)
             ? null
             : version;
 

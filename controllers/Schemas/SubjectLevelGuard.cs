@@ -20,7 +20,10 @@ internal sealed class SubjectLevelGuard(IKafkaAdminProvider kafka, TimeProvider 
     public async Task CheckAsync(Schema schema, ObservedState observed, CancellationToken cancellationToken)
     {
         var registry = kafka.ForRegistry(schema.RegistryKey);
-        foreach (var reference in schema.Spec.References)
+
+        // The references of a qualified subject resolve in its context, so only their registration checks them.
+        var hasContext = schema.SubjectName.StartsWith(":.", StringComparison.Ordinal);
+        foreach (var reference in hasContext ? [] : schema.Spec.References)
         {
             if (await registry.FindIdAsync(reference.Subject, reference.Version, cancellationToken) is null)
                 throw Failure(

@@ -73,6 +73,17 @@ public sealed class RegistryClientTests : IDisposable
         Assert.Equal(SchemaCompatibility.None, view.Levels["orders-value"]);
     }
 
+    [Fact]
+    public async Task Version_of_the_context_in_the_url_is_found()
+    {
+        var url = new Uri("http://shop-registry:8081/contexts/.eu/");
+        using var http = new HttpClient(_fake, disposeHandler: false) { BaseAddress = url };
+        var registry = new RegistryClient(new RegistryCalls(_ => Task.FromResult(http)));
+        SetResponse("GET /contexts/.eu/subjects/orders/versions/2", 200, """{"subject":":.eu:orders","id":7}""");
+
+        Assert.Equal(7, await registry.FindIdAsync("orders", 2, default));
+    }
+
     /// <summary>Confluent Schema Registry falls back to other contexts.</summary>
     [Fact]
     public async Task Version_of_another_context_is_not_registered_in_the_subject()
