@@ -50,7 +50,7 @@ internal static class ConnectStateTopicCases
             "CT-17",
             Create(History.Set(("cleanup.policy", "compact,delete")), Debezium, Etl),
             $"spec.config[cleanup.policy]: Forbidden: must be delete, {StoresHistory}",
-            Create(History.Set(("retention.ms", "9223372036854775807")), Debezium, Etl)
+            Create(History.Set(("retention.ms", "157680000000")), Debezium, Etl)
         ),
     ];
 }

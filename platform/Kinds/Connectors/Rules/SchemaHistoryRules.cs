@@ -9,6 +9,9 @@ namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
 /// <summary>CT-17: validates a KafkaTopic that declares the schema history of a Debezium connector.</summary>
 internal static class SchemaHistoryRules
 {
+    /// <summary>Five years, which Debezium's own check of the topic accepts.</summary>
+    private const long MinRetentionMs = 5L * 365 * 24 * 60 * 60 * 1000;
+
     /// <summary>The second key is that of Debezium 1.</summary>
     private static readonly ResourceIndex<KafkaConnector> ByHistoryTopic = new(connector =>
         connector.Settings().Text("schema.history.internal.kafka.topic")
@@ -46,12 +49,9 @@ internal static class SchemaHistoryRules
             yield return Finding.Forbidden(FieldPath.Spec.Field("partitions"), $"must be 1, {reason}");
         if (CleanupPolicy.IncludesCompact(topic, cluster))
             yield return Finding.Forbidden(Settings.Path(CleanupPolicy.Key), $"must be delete, {reason}");
-        if (IsLimited(RetentionRules.EffectiveRetentionMs(topic, cluster)))
+        if (RetentionRules.EffectiveRetentionMs(topic, cluster) is >= 0 and < MinRetentionMs)
             yield return Finding.Forbidden(Settings.Path("retention.ms"), $"must be -1, {reason}");
-        if (IsLimited(RetentionRules.EffectiveRetentionBytes(topic, cluster)))
+        if (RetentionRules.EffectiveRetentionBytes(topic, cluster) is >= 0 and < long.MaxValue)
             yield return Finding.Forbidden(Settings.Path("retention.bytes"), $"must be -1, {reason}");
     }
-
-    /// <summary>Debezium itself creates the topic with the largest value.</summary>
-    private static bool IsLimited(long retention) => retention is >= 0 and not long.MaxValue;
 }

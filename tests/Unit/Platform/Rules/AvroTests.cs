@@ -63,6 +63,15 @@ public sealed class AvroTests
         Assert.Equal(isValid, schema.InvalidDefaults.IsEmpty);
     }
 
+    [Fact]
+    public void Check_of_a_default_gives_up_on_an_exponential_union()
+    {
+        var branches = string.Join(',', Enumerable.Repeat("\"Order\"", 2000));
+        var field = $$"""{"name":"f","type":[{{branches}}],"default":{"f":{"f":{"f":1 } } } }""";
+
+        Assert.Empty(AvroReader.Read(Order(field)).InvalidDefaults);
+    }
+
     [Theory]
     [InlineData("\"Strin\"", "undefined name \"Strin\"")]
     [InlineData("{}", "has no type")]

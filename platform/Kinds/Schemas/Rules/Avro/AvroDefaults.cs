@@ -5,30 +5,36 @@ namespace GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
 
 /// <summary>
 /// Checks a default value against its type. Source: https://avro.apache.org/docs/1.12.0/specification/#schema-record.
-/// Pure.
+/// Not thread-safe.
 /// </summary>
-internal static class AvroDefaults
+internal sealed class AvroDefaults(AvroSchema schema)
 {
-    /// <summary>A union of records can make the check exponential, so deeper values are accepted.</summary>
-    private const int MaxDepth = 6;
+    /// <summary>Limits the recursion. A deeper value is accepted.</summary>
+    private const int MaxDepth = 32;
+
+    /// <summary>Unions of records make the check exponential, so it accepts everything after this many steps.</summary>
+    private const int MaxSteps = 100_000;
+
+    private int _steps;
 
     /// <summary>A type that a referenced schema defines accepts every value.</summary>
-    public static bool Accepts(this AvroSchema schema, AvroType type, JsonElement value, int depth = 0) =>
+    public bool Accepts(AvroType type, JsonElement value, int depth = 0) =>
         depth > MaxDepth
+        || ++_steps > MaxSteps
         || schema.Resolve(type) switch
         {
             AvroType.Primitive primitive => IsPrimitive(primitive.Name, value),
             AvroType.Enumeration or AvroType.Fixed => value.ValueKind == JsonValueKind.String,
             // Avro 1.12 accepts any branch, and earlier versions only the first.
-            AvroType.Union union => union.Branches.Any(branch => schema.Accepts(branch, value, depth + 1)),
+            AvroType.Union union => union.Branches.Any(branch => Accepts(branch, value, depth + 1)),
             AvroType.Collection { Name: "array" } array => value.ValueKind == JsonValueKind.Array
-                && value.EnumerateArray().All(item => schema.Accepts(array.Items, item, depth + 1)),
+                && value.EnumerateArray().All(item => Accepts(array.Items, item, depth + 1)),
             AvroType.Collection map => value.ValueKind == JsonValueKind.Object
-                && value.EnumerateObject().All(entry => schema.Accepts(map.Items, entry.Value, depth + 1)),
+                && value.EnumerateObject().All(entry => Accepts(map.Items, entry.Value, depth + 1)),
             AvroType.Record record => value.ValueKind == JsonValueKind.Object
                 && record.Fields.All(field =>
                     value.TryGetProperty(field.Name, out var part)
-                        ? schema.Accepts(field.Type, part, depth + 1)
+                        ? Accepts(field.Type, part, depth + 1)
                         : field.HasDefault
                 ),
             _ => true,

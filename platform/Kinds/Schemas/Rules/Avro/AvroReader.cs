@@ -69,12 +69,13 @@ internal sealed class AvroReader
     private AvroSchema BuildSchema(AvroType root)
     {
         var schema = new AvroSchema(root, _types, [.. _problems], []);
+        var defaults = new AvroDefaults(schema);
         return schema with
         {
             InvalidDefaults =
             [
                 .. from entry in _defaults
-                where _problems.Count == 0 && !schema.Accepts(entry.Type, entry.Value)
+                where _problems.Count == 0 && !defaults.Accepts(entry.Type, entry.Value)
                 select WithLocation(
                     entry.Location,
                     $"the default is not of the type {entry.Type.Name}; correct or remove it"
