@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Topics;
@@ -109,7 +110,7 @@ public sealed class MirrorRetention
             && added.Find(topic => !(topic.Target ?? topic.Source).DecidesItsSize).Name is { } limited
             ? $"topic {limited} would inherit {SizeKey}={defaults[SizeKey]} in the target, which then deletes records "
                 + $"that the source may keep, so set {SizeKey} in a KafkaTopic of the target"
-            : null;
+            : FindLossOfLaterTopics(mirror, selection, inSource, defaults);
     }
 
     /// <summary>Returns whether <c>spec.config</c> asks for the defaults of the target, whatever they are.</summary>
@@ -126,6 +127,38 @@ public sealed class MirrorRetention
     /// <inheritdoc cref="TopicRetention.DecidesItsSize"/>
     public static bool DecidesItsSize(IReadOnlyDictionary<string, string> config) =>
         config.ContainsKey(SizeKey) || SettingComparison.Items(config, PolicyKey)?.Contains("delete") == false;
+
+    /// <summary>
+    /// A pattern also selects topics that do not exist yet, and MirrorMaker copies them without another change. A selected
+    /// topic that inherits its retention shows the default of the source.
+    /// </summary>
+    private static string? FindLossOfLaterTopics(
+        KafkaMirror mirror,
+        NameSelection selection,
+        RetentionView inSource,
+        Dictionary<string, string> defaults
+    )
+    {
+        if (selection.Include.Count > 0 && !selection.Include.Any(name => name.Contains('*', StringComparison.Ordinal)))
+            return null;
+
+        const string Remedy =
+            "list the topics by name, change that default of the target, or accept it with use.defaults.from: target";
+        var inherited = inSource
+            .Topics.FirstOrDefault(topic => !topic.Value.IsOwn && selection.Matches(topic.Key))
+            .Value;
+        if (
+            inherited is not null
+            && PredictRetention(mirror, inherited, defaults) is { } retention
+            && retention < inherited.Milliseconds
+        )
+            return $"a later topic would inherit the retention {Format(retention)} in the target but "
+                + $"{Format(inherited.Milliseconds)} in the source; {Remedy}";
+
+        return SettingComparison.Limit(defaults, SizeKey) < long.MaxValue
+            ? $"a later topic would inherit {SizeKey}={defaults[SizeKey]} in the target; {Remedy}"
+            : null;
+    }
 
     private static string Describe(List<(string Topic, long Source, long Target)> shorter)
     {

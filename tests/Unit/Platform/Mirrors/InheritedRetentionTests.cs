@@ -12,7 +12,7 @@ public sealed class InheritedRetentionTests
     [InlineData("{}", false, null)]
     [InlineData("""{"log.retention.hours": 24}""", false, "is 1d in the target but 7d in the source")]
     [InlineData("""{"log.retention.bytes": 1000000}""", false, "orders.v1 would inherit retention.bytes=1000000")]
-    [InlineData("""{"log.retention.bytes": 1000000}""", true, null)]
+    [InlineData("""{"log.retention.bytes": 1000000}""", true, "a later topic would inherit retention.bytes=1000000")]
     public void New_copy_must_not_inherit_a_limit_of_the_target(string config, bool decidesItsSize, string? expected)
     {
         var topic = new TopicRetention(Week, IsOwn: false) { DecidesItsSize = decidesItsSize };
@@ -28,5 +28,31 @@ public sealed class InheritedRetentionTests
 
         Assert.Equal(expected is null, loss is null);
         Assert.Contains(expected ?? "", loss ?? "", StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("orders.*", """{"log.retention.hours": 24}""", true)]
+    [InlineData("orders.*", "{}", false)]
+    [InlineData("orders.v1", """{"log.retention.hours": 24}""", false)]
+    [InlineData("orders.v1", """{"log.retention.bytes": 1000000}""", false)]
+    public void Pattern_must_not_give_a_later_topic_a_limit_of_the_target(string topics, string config, bool waits)
+    {
+        var mirror = (KafkaMirror)MirrorPlanningTests.Mirror.Value;
+        var inSource = new TopicRetention(Week, IsOwn: false);
+        var declared = new TopicRetention(Week, IsOwn: true) { DecidesItsSize = true };
+
+        var loss = MirrorRetention.FindInheritedLoss(
+            mirror with
+            {
+                Spec = mirror.Spec with { Topics = new() { Include = [topics] } },
+            },
+            new MirrorConnection { Target = "orders" },
+            (KafkaCluster)World.Cluster(config: config).Value,
+            new RetentionView(new Dictionary<string, TopicRetention> { ["orders.v1"] = inSource }),
+            new RetentionView(new Dictionary<string, TopicRetention> { ["orders.v1"] = declared }),
+            running: null
+        );
+
+        Assert.Equal(waits, loss is not null);
     }
 }
