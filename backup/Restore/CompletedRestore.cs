@@ -4,9 +4,32 @@ using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Restore;
 
-/// <summary>Checks that the result of an earlier restore still holds when it is repeated. Thread-safe.</summary>
+/// <summary>Compares the result of a restore with the cluster. Thread-safe.</summary>
 internal static class CompletedRestore
 {
+    private const int MaxUntouched = 1000;
+
+    /// <summary>A topic that a client has recreated after its loss must not pass for a restored one.</summary>
+    /// <returns>Null if the restore wrote every topic of the cluster that matches its selection.</returns>
+    public static async Task<IReadOnlyList<string>?> FindUntouchedAsync(
+        StoredPlan plan,
+        RestoreSettings settings,
+        ClusterClient client,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = await client.DescribeAsync(topics: null, cancellationToken);
+        var untouched = live
+            .Topics.Keys.Except(plan.Targets.Select(target => target.Name), StringComparer.Ordinal)
+            .Where(topic => !topic.StartsWith("__", StringComparison.Ordinal))
+            .Where(topic => TopicRename.SourcesOf(settings.Rename, topic).Any(settings.Topics.Matches))
+            .Order(StringComparer.Ordinal)
+            .Take(MaxUntouched)
+            .ToList();
+        return untouched.Count > 0 ? untouched : null;
+    }
+
+    /// <summary>Checks that the result of an earlier restore still holds when it is repeated.</summary>
     /// <returns>Null if the cluster has all topics that the restore wrote.</returns>
     public static async Task<JobFault?> FindFaultAsync(
         RestoreJournal journal,

@@ -167,6 +167,12 @@ internal sealed class RestoreRunner(
         {
             Phase = RestorePhase.Completed,
             RestoredRecords = report.TotalRecords,
+            UntouchedTopics = await CompletedRestore.FindUntouchedAsync(
+                _steps.Stored,
+                settings,
+                client,
+                cancellationToken
+            ),
             NeedsCleanup = false,
             FinishedAt = time.GetUtcNow(),
         };

@@ -5,6 +5,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -100,7 +101,9 @@ internal sealed class TopicLossGuard(
     private async Task<bool> IsRestoredAsync(KafkaTopic topic, CancellationToken cancellationToken) =>
         topic.Status?.AwaitedRestore is { } awaited
         && ResourceKey.TryParse(awaited, out var restore)
-        && (await observer.GetLiveAsync(restore, cancellationToken))?.IsConditionTrue("Ready") == true;
+        && await observer.GetLiveAsync(restore, cancellationToken) is { } live
+        && live.IsConditionTrue("Ready")
+        && ResourceJson.Read<KafkaRestore>(live.Json).Status?.UntouchedTopics?.Contains(topic.TopicName) != true;
 
     /// <summary>Asks Kafka's controller, because a lagging broker omits a topic that exists.</summary>
     /// <exception cref="ServerApiException">The topic exists, or the controller did not respond.</exception>

@@ -1336,6 +1336,12 @@ spec:
                 description: Number of records to restore.
                 type: integer
                 format: int64
+              untouchedTopics:
+                description: The first 1,000 topics in the cluster that match the selection, but that were not restored.
+                type: array
+                items:
+                  type: string
+                x-kubernetes-list-type: atomic
               warnings:
                 description: Notes about the result, such as gaps in the backup.
                 type: array

@@ -35,6 +35,9 @@ public sealed record RestoreReport
     /// <summary>The ranges that are not restored, because the backup is damaged or incomplete.</summary>
     public IReadOnlyList<MissingRange> Missing { get; init; } = [];
 
+    /// <summary>The first 1,000 topics in the target that match the selection, but that the restore did not write.</summary>
+    public IReadOnlyList<string>? UntouchedTopics { get; init; }
+
     /// <summary>What the user should know about the result, such as gaps in the backup. At most 20.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 }

@@ -200,6 +200,9 @@ public sealed record KafkaRestoreStatus : BackupPodsStatus
     [Description("Number of all ranges that are not restored. Absent if there is none.")]
     public int? MissingRanges { get; init; }
 
+    [Description("The first 1,000 topics in the cluster that match the selection, but that were not restored.")]
+    public IReadOnlyList<string>? UntouchedTopics { get; init; }
+
     [Description("Notes about the result, such as gaps in the backup.")]
     public IReadOnlyList<string> Warnings { get; init; } = [];
 }

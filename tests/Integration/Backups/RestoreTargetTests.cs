@@ -43,6 +43,19 @@ public sealed class RestoreTargetTests(SharedCaptureBrokers brokers)
     }
 
     [SkippableFact]
+    public async Task Selected_topic_that_the_backup_lacks_is_reported_as_untouched()
+    {
+        var scenario = await RestoreScenario.CreateAsync((await brokers.GetAsync()).Kafka);
+        await scenario.BackUpOrdersAsync(3);
+        await scenario.Kafka.CreateTopicAsync(scenario.Name("recreated"), 1);
+        scenario.Settings = scenario.Settings with { Topics = new() { Include = [scenario.Name("*")] } };
+
+        var report = await scenario.RestoreAsync();
+
+        Assert.Equal([scenario.Name("recreated")], report.UntouchedTopics);
+    }
+
+    [SkippableFact]
     public async Task Configuration_that_the_target_rejects_is_dropped_by_restores_and_drills()
     {
         var kafka = (await brokers.GetAsync()).Kafka;

@@ -25,10 +25,13 @@ public sealed class GuardedBackupTests
     [InlineData(RestorePhase.Completed, true, null)]
     [InlineData(RestorePhase.Completed, false, "TopicLost")]
     [InlineData(RestorePhase.Failed, true, "TopicLost")]
+    [InlineData(RestorePhase.Completed, true, "TopicLost", "ledger")]
+    [InlineData(RestorePhase.Completed, true, null, "refunds")]
     public void Only_a_successful_restore_of_a_lost_topic_ends_the_report(
         RestorePhase phase,
         bool isCreated,
-        string? reason
+        string? reason,
+        params string[] untouched
     ) =>
         _platform.Run(async () =>
         {
@@ -49,7 +52,10 @@ public sealed class GuardedBackupTests
                     3,
                     ImmutableDictionary<string, string>.Empty.Add("retention.ms", GuardedPlatform.Month)
                 );
-            _platform.RestorePod.Update(_ => new JobReport { Restore = new RestoreReport { Phase = phase } });
+            _platform.RestorePod.Update(_ => new JobReport
+            {
+                Restore = new RestoreReport { Phase = phase, UntouchedTopics = untouched },
+            });
             await _platform.WaitAsync(minutes: 2);
             await _platform.CommitAsync("undo.yaml", null);
             await _platform.WaitAsync(minutes: 2);

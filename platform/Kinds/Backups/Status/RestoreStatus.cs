@@ -96,6 +96,7 @@ public static class RestoreStatus
             Failure = report.Phase == RestorePhase.Failed ? FailureOf(fault) : null,
             Missing = report.Missing.Count > 0 ? [.. report.Missing.Take(MaxMissingRanges)] : null,
             MissingRanges = report.Missing.Count > 0 ? report.Missing.Count : null,
+            UntouchedTopics = report.UntouchedTopics,
             Warnings = report.Warnings,
         };
     }
