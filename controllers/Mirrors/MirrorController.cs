@@ -28,7 +28,6 @@ internal sealed class MirrorController(
 ) : DependentController(resources, cache)
 {
     private const string WaitingForSecret = nameof(WaitingForSecret);
-    private const string RetentionTooShort = nameof(RetentionTooShort);
 
     public override string Kind => KafkaMirror.KindName;
 
@@ -81,7 +80,7 @@ internal sealed class MirrorController(
             && change?.Effects.Any(SelectsTopics) == true
             && await FindInheritedLossAsync(mirror, connection, observed, cancellationToken) is { } loss
         )
-            return new StepResult.Requeue(RetentionTooShort, loss);
+            return new StepResult.Requeue(MirrorChecks.RetentionTooShort, loss);
         var connect = connects.For(mirror.ConnectKey);
         try
         {
@@ -136,8 +135,8 @@ internal sealed class MirrorController(
             || ResourceJson.TryRead<KafkaCluster>(live.Json) is not { } target
         )
             return null;
-        var inSource = await MirrorRetentionReader.ReadAsync(kafka.For(mirror.SourceKey), cancellationToken);
-        var inTarget = await MirrorRetentionReader.ReadAsync(kafka.For(key), cancellationToken);
+        var inSource = await MirrorRetentionReader.ReadAsync(kafka.For(mirror.SourceKey), null, cancellationToken);
+        var inTarget = await MirrorRetentionReader.ReadAsync(kafka.For(key), null, cancellationToken);
         var running = observed
             .ViewsOf<MirrorConnectorViews>()[mirror.ConnectKey]
             .ByName.GetValueOrDefault(MirrorConnectors.SourceNameOf(mirror.Metadata.Name));

@@ -10,6 +10,7 @@ namespace GitOpsKafka.Controllers.Mirrors;
 internal sealed class MirrorLoop(
     MirrorMonitor monitor,
     MirrorProgressReader progress,
+    MirrorRetentionWatch retention,
     MirrorGapTracker gaps,
     MirrorMetrics metrics
 ) : ControlLoop
@@ -30,6 +31,7 @@ internal sealed class MirrorLoop(
     public override Task ReleaseAsync(WorkItem item)
     {
         progress.Remove(item.Live.Uid);
+        retention.Remove(item.Live.Uid);
         gaps.Remove(item.Live.Uid);
         metrics.Remove(item.Live);
         return Task.CompletedTask;

@@ -15,6 +15,7 @@ internal static class MirrorModule
             .AddSingleton<MirrorSecretWriter>()
             .AddSingleton<IMountCleaner, MirrorSecretCleaner>()
             .AddSingleton<MirrorProgressReader>()
+            .AddSingleton<MirrorRetentionWatch>()
             .AddSingleton<MirrorGapTracker>()
             .AddSingleton<MirrorMetrics>()
             .AddSingleton<MirrorMonitor>()

@@ -18,6 +18,7 @@ namespace GitOpsKafka.Controllers.Mirrors;
 internal sealed class MirrorMonitor(
     MirrorSecretWriter secrets,
     MirrorProgressReader progress,
+    MirrorRetentionWatch retention,
     MirrorGapTracker gaps,
     IConnectApiProvider connects,
     ConnectorMonitor connectors,
@@ -45,7 +46,7 @@ internal sealed class MirrorMonitor(
             var checkedAt = time.GetUtcNow();
             var observed = connection is null
                 ? new Observed<MirrorProgress>.Unknown(error!)
-                : await progress.ReadAsync(mirror, connection, cancellationToken);
+                : await ReadProgressAsync(mirror, connection, cached, cancellationToken);
             var reading = (observed as Observed<MirrorProgress>.Known)?.Value.Reading;
             var (found, doubt) = await gaps.UpdateAsync(mirror, reading, cancellationToken);
 
@@ -74,6 +75,21 @@ internal sealed class MirrorMonitor(
             if (!failure.IsConflict)
                 await ReportUnknownAsync(live, failure.Message, cancellationToken);
         }
+    }
+
+    private async Task<Observed<MirrorProgress>> ReadProgressAsync(
+        KafkaMirror mirror,
+        MirrorConnection connection,
+        ObservedState cached,
+        CancellationToken cancellationToken
+    )
+    {
+        var observed = await progress.ReadAsync(mirror, connection, cancellationToken);
+        return observed is Observed<MirrorProgress>.Known known
+            ? new Observed<MirrorProgress>.Known(
+                await retention.AddAsync(mirror, connection, known.Value, cached, cancellationToken)
+            )
+            : observed;
     }
 
     /// <summary>Replaces the lag of an earlier check, on which a user could otherwise base a cutover.</summary>

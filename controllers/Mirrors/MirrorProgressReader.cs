@@ -70,9 +70,9 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
                     Topic = MirrorSelection.TargetNameOf(mirror, partition.Topic),
                 }
             );
-            var targetEnds = (await kafka.For(server).ListOffsetsAsync(renamed.Keys, cancellationToken)).ToDictionary(
+            var targetRanges = (await kafka.For(server).ListOffsetsAsync(renamed.Keys, cancellationToken)).ToDictionary(
                 range => renamed[range.Key],
-                range => Require(range.Value).End
+                range => Require(range.Value)
             );
             var targetIds = await kafka.For(server).DescribeTopicIdsAsync(TopicsOf(renamed.Keys), cancellationToken);
 
@@ -93,13 +93,14 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
                     range => range.Key,
                     range => new PartitionReading(
                         positions.Of(range.Key),
-                        targetEnds.GetValueOrDefault(range.Key),
+                        targetRanges.GetValueOrDefault(range.Key)?.End ?? 0,
                         range.Value,
                         backlog[range.Key].Start,
                         ids.GetValueOrDefault(range.Key.Topic)
                     )
                     {
-                        IsMissingInTarget = !targetEnds.ContainsKey(range.Key),
+                        IsMissingInTarget = !targetRanges.ContainsKey(range.Key),
+                        IsTrimmedInTarget = targetRanges.GetValueOrDefault(range.Key)?.Start > 0,
                         TargetTopicId = targetIds.GetValueOrDefault(
                             MirrorSelection.TargetNameOf(mirror, range.Key.Topic)
                         ),

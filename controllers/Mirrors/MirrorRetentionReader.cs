@@ -6,7 +6,7 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Mirrors;
 
-/// <summary>Reads the retention in the sources and targets of the mirrors that a previewed plan affects.</summary>
+/// <summary>Reads the retention in the sources and targets of mirrors.</summary>
 public static class MirrorRetentionReader
 {
     /// <param name="onFailure">Called for each cluster whose query fails. Its retention stays unknown.</param>
@@ -22,7 +22,7 @@ public static class MirrorRetentionReader
         {
             try
             {
-                observed = observed.WithView(cluster, await ReadAsync(kafka.For(cluster), cancellationToken));
+                observed = observed.WithView(cluster, await ReadAsync(kafka.For(cluster), null, cancellationToken));
             }
             catch (ServerApiException failure)
             {
@@ -33,9 +33,16 @@ public static class MirrorRetentionReader
         return observed;
     }
 
-    internal static async Task<RetentionView> ReadAsync(IKafkaAdmin admin, CancellationToken cancellationToken)
+    /// <param name="names">Null for all readable topics.</param>
+    internal static async Task<RetentionView> ReadAsync(
+        IKafkaAdmin admin,
+        IReadOnlyCollection<string>? names,
+        CancellationToken cancellationToken
+    )
     {
-        var topics = (await admin.ListTopicsAsync(cancellationToken)).Topics;
+        var topics = names is null
+            ? (await admin.ListTopicsAsync(cancellationToken)).Topics
+            : await admin.DescribeTopicsAsync(names, cancellationToken);
         var limits = await admin.DescribeRetentionAsync([.. topics.Keys], cancellationToken);
         return new RetentionView(
             topics.ToDictionary(
@@ -47,7 +54,7 @@ public static class MirrorRetentionReader
                     MirrorRetention.IsOwn(topic.Value.Config)
                 )
                 {
-                    DecidesItsSize = MirrorRetention.DecidesItsSize(topic.Value.Config),
+                    Bytes = MirrorRetention.BytesOf(topic.Value.Config),
                 },
                 StringComparer.Ordinal
             )

@@ -431,11 +431,12 @@ spec:
                       type: integer
                       format: int32
                     reason:
-                      description: Skipped if the range was not copied. With any other reason, the target may have its records. Skipped and TopicRecreated make the condition CaughtUp false, and the others make it unknown.
+                      description: Skipped if the range was not copied. With any other reason, the target may have its records. Skipped, TopicRecreated and RetentionTooShort make the condition CaughtUp false, and the others make it unknown.
                       type: string
                       enum:
                       - Skipped
                       - TopicRecreated
+                      - RetentionTooShort
                       - LogTruncated
                       - TopicDeleted
                       - Unverified

@@ -601,8 +601,8 @@ public abstract record PlatformEvent
     /// <param name="FirstOffset">The first offset of the range.</param>
     /// <param name="LastOffset">The last offset of the range.</param>
     /// <param name="Reason">
-    /// <c>Skipped</c> if the range was not copied. With <c>Unverified</c>, <c>TopicRecreated</c>, <c>TopicDeleted</c>
-    /// or <c>LogTruncated</c>, the target may have its records.
+    /// <c>Skipped</c> if the range was not copied. With <c>Unverified</c>, <c>TopicRecreated</c>, <c>TopicDeleted</c>,
+    /// <c>LogTruncated</c> or <c>RetentionTooShort</c>, the target may have its records.
     /// </param>
     /// <param name="DetectedAt">The time at which a worker detected the gap.</param>
     public sealed record GapDetected(

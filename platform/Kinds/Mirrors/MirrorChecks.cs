@@ -20,6 +20,8 @@ public static class MirrorChecks
 
     public const string GroupTypeUnsupported = nameof(GroupTypeUnsupported);
 
+    public const string RetentionTooShort = nameof(RetentionTooShort);
+
     private const string RecordsUnverified = nameof(RecordsUnverified);
 
     private const string LogHint = "if this persists, check the ACLs of the mirror and the log of the Connect workers";
@@ -86,6 +88,12 @@ public static class MirrorChecks
                 CaughtUp,
                 "SourceTopicRecreated",
                 $"the topic was recreated in the source, so the mirror may skip {range}; {remedy}"
+            ),
+            MirrorGapReason.RetentionTooShort => CheckResult.Unhealthy(
+                CaughtUp,
+                RetentionTooShort,
+                $"the target deletes {range} earlier than the source; set retention.ms and retention.bytes in a "
+                    + $"KafkaTopic of the target; if this condition stays false, {remedy}"
             ),
             _ => CheckResult.Unknown(CaughtUp, RecordsUnverified, $"the target may lack {range}; {remedy}"),
         };

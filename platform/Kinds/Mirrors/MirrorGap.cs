@@ -20,8 +20,8 @@ public sealed record MirrorGap
 
     [Required]
     [Description(
-        "Skipped if the range was not copied. With any other reason, the target may have its records. Skipped "
-            + "and TopicRecreated make the condition CaughtUp false, and the others make it unknown."
+        "Skipped if the range was not copied. With any other reason, the target may have its records. Skipped, "
+            + "TopicRecreated and RetentionTooShort make the condition CaughtUp false, and the others make it unknown."
     )]
     public MirrorGapReason Reason { get; init; }
 
@@ -37,6 +37,9 @@ public enum MirrorGapReason
 
     /// <summary>The topic has another ID. The mirror may skip the new topic's offsets below its position.</summary>
     TopicRecreated,
+
+    /// <summary>The target deletes records earlier than the source, although no manifest asks for that.</summary>
+    RetentionTooShort,
 
     /// <summary>The partition ends before the mirror's position, so the mirror may skip reused offsets.</summary>
     LogTruncated,

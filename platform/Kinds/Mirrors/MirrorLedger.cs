@@ -93,6 +93,10 @@ public sealed record MirrorLedger
         var rows = new List<LedgerRow>();
         var found = new List<MirrorGap>();
         var pending = new List<PartitionId>();
+        var gaps = Gaps.Where(gap => !IsAverted(gap, reading)).ToList();
+        var expiring = gaps.Where(gap => gap.Reason == MirrorGapReason.RetentionTooShort)
+            .Select(gap => new PartitionId(gap.Topic, gap.Partition))
+            .ToHashSet();
         foreach (var partition in partitions)
         {
             var check = new PartitionCheck(reading.State, reading.ResetsToEnd, overdue.Contains(partition));
@@ -106,15 +110,17 @@ public sealed record MirrorLedger
             if (check.IsPending)
                 pending.Add(partition);
             found.AddRange(
-                check.Gaps.Select(gap => new MirrorGap
-                {
-                    Topic = partition.Topic,
-                    Partition = partition.Number,
-                    FirstOffset = gap.From,
-                    LastOffset = gap.To - 1,
-                    Reason = gap.Reason,
-                    DetectedAt = DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds()),
-                })
+                check
+                    .Gaps.Concat(FindExpiry(partition, reading, expiring))
+                    .Select(gap => new MirrorGap
+                    {
+                        Topic = partition.Topic,
+                        Partition = partition.Number,
+                        FirstOffset = gap.From,
+                        LastOffset = gap.To - 1,
+                        Reason = gap.Reason,
+                        DetectedAt = DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds()),
+                    })
             );
         }
 
@@ -126,11 +132,32 @@ public sealed record MirrorLedger
         {
             Topics = reading.Topics,
             Partitions = [.. rows.Except(forgotten)],
-            Gaps = MirrorGaps.Append(Gaps, found),
+            Gaps = MirrorGaps.Append(gaps, found),
             Unpublished = [.. Unpublished, .. found.Select(gap => new GapNotice(gap, null))],
         };
         return (ledger, pending);
     }
+
+    /// <summary>Reports a shorter retention as soon as the partition has records, which is usually before the loss.</summary>
+    /// <param name="reported">The partitions that have such a gap already.</param>
+    private static IEnumerable<(long From, long To, MirrorGapReason Reason)> FindExpiry(
+        PartitionId partition,
+        MirrorReading reading,
+        HashSet<PartitionId> reported
+    ) =>
+        reading.ShortLivedTopics?.Contains(partition.Topic) == true
+        && !reported.Contains(partition)
+        && reading.Partitions.GetValueOrDefault(partition)?.Source is { } source
+        && source.Start < source.End
+            ? [(source.Start, source.End, MirrorGapReason.RetentionTooShort)]
+            : [];
+
+    /// <summary>Returns whether a shorter retention was corrected before the target deleted a record.</summary>
+    private static bool IsAverted(MirrorGap gap, MirrorReading reading) =>
+        gap.Reason == MirrorGapReason.RetentionTooShort
+        && reading.ShortLivedTopics?.Contains(gap.Topic) == false
+        && reading.Partitions.GetValueOrDefault(new PartitionId(gap.Topic, gap.Partition))
+            is { IsMissingInTarget: false, IsTrimmedInTarget: false };
 
     /// <summary>Returns the next row of a partition that the source does not list. A hidden one may exist.</summary>
     private static LedgerRow CheckMissing(

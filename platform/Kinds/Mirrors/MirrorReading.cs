@@ -18,6 +18,9 @@ public sealed record MirrorReading(
     /// <summary>Whether the mirror continues at the end of a partition whose position is out of range.</summary>
     public bool ResetsToEnd { get; init; }
 
+    /// <summary>The topics whose records expire earlier in the target. Null if that is unknown.</summary>
+    public IReadOnlySet<string>? ShortLivedTopics { get; init; }
+
     /// <summary>The copied topics that the source neither lists nor reports as deleted.</summary>
     public IReadOnlySet<string> HiddenTopics { get; init; } = new HashSet<string>(StringComparer.Ordinal);
 }

@@ -107,7 +107,7 @@ public sealed class MirrorRetention
 
         return
             SettingComparison.Limit(defaults, SizeKey) < long.MaxValue
-            && added.Find(topic => !(topic.Target ?? topic.Source).DecidesItsSize).Name is { } limited
+            && added.Find(topic => (topic.Target ?? topic.Source).Bytes is null).Name is { } limited
             ? $"topic {limited} would inherit {SizeKey}={defaults[SizeKey]} in the target, which then deletes records "
                 + $"that the source may keep, so set {SizeKey} in a KafkaTopic of the target"
             : FindLossOfLaterTopics(mirror, selection, inSource, defaults);
@@ -124,9 +124,11 @@ public sealed class MirrorRetention
     /// <summary>Returns whether the configuration of a topic determines its retention without the defaults.</summary>
     public static bool IsOwn(IReadOnlyDictionary<string, string> config) => MillisecondsOf(config) is not null;
 
-    /// <inheritdoc cref="TopicRetention.DecidesItsSize"/>
-    public static bool DecidesItsSize(IReadOnlyDictionary<string, string> config) =>
-        config.ContainsKey(SizeKey) || SettingComparison.Items(config, PolicyKey)?.Contains("delete") == false;
+    /// <inheritdoc cref="TopicRetention.Bytes"/>
+    public static long? BytesOf(IReadOnlyDictionary<string, string> config) =>
+        SettingComparison.Items(config, PolicyKey)?.Contains("delete") == false
+            ? TopicRetention.Unlimited
+            : (long?)SettingComparison.Limit(config, SizeKey);
 
     /// <summary>
     /// A pattern also selects topics that do not exist yet, and MirrorMaker copies them without another change. A selected

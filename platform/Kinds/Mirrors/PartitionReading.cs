@@ -23,6 +23,9 @@ public sealed record PartitionReading(
 
     public bool IsMissingInTarget { get; init; }
 
+    /// <summary>Whether the target has removed records from the start of the partition.</summary>
+    public bool IsTrimmedInTarget { get; init; }
+
     /// <summary>The ID of the topic in the target. Null if it has none.</summary>
     public string? TargetTopicId { get; init; }
 }

@@ -1,6 +1,6 @@
 namespace GitOpsKafka.Platform.Kinds.Mirrors;
 
-/// <summary>The retention of the readable topics of a cluster, by name. Only a preview reads it. Immutable.</summary>
+/// <summary>The retention of the readable topics of a cluster, by name. Immutable.</summary>
 public sealed record RetentionView(IReadOnlyDictionary<string, TopicRetention> Topics);
 
 /// <summary>How long a topic keeps its records. Immutable.</summary>
@@ -13,8 +13,8 @@ public sealed record TopicRetention(long Milliseconds, bool IsOwn)
     /// <summary>A retention of 100 years counts as unlimited, as it does in what Kafka reports.</summary>
     internal const long MaxMilliseconds = 36_500L * 86_400_000;
 
-    /// <summary>Whether the configuration of the topic makes the default size limit of the brokers irrelevant.</summary>
-    public bool DecidesItsSize { get; init; }
+    /// <summary>The size limit of a partition, or <see cref="Unlimited"/>. Null if it is the default of the brokers.</summary>
+    public long? Bytes { get; init; }
 
     /// <summary>Whether the plan changes the KafkaTopic.</summary>
     internal bool IsChanged { get; init; }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Simulation.Approvals.GuardedPlatform;
 
@@ -102,6 +103,40 @@ public sealed class MirrorRetentionTests
             await platform.WaitAsync(6);
             Assert.True(HasConnectors(platform));
         });
+
+    [Theory]
+    [InlineData("retention.ms", "-1")]
+    [InlineData("retention.bytes", "-1")]
+    public void Running_mirror_reports_a_copy_that_expires_earlier_until_a_manifest_decides(
+        string key,
+        string raised
+    ) =>
+        Run(async platform =>
+        {
+            await platform.CommitAsync("servers.yaml", Servers);
+            var source = platform.Platform.Environment.Kafka.Cluster(ResourceKey.Of(Cluster.Kind, "streaming", "old"));
+            var config = ImmutableDictionary<string, string>
+                .Empty.Add("retention.ms", "172800000")
+                .Add("retention.bytes", Day);
+            source.Topics.Create("refunds", 2, 1, config).Partitions[0].Records.Append(10);
+            await platform.CommitAsync(MirrorFile, MirrorOf("refunds"));
+            Assert.Equal("AllRecordsCopied", CaughtUpReason(platform));
+
+            source.Topics.AlterConfig("refunds", new Dictionary<string, string?> { [key] = raised });
+            await platform.WaitAsync();
+
+            Assert.Equal("RetentionTooShort", CaughtUpReason(platform));
+            Assert.Single(platform.Platform.Events, found => found is PlatformEvent.GapDetected { Topic: "refunds" });
+
+            await platform.CommitAsync(
+                "refunds.yaml",
+                TopicYaml.Replace("ledger", "refunds") + $"    retention.bytes: {Month}\n"
+            );
+            Assert.Equal("AllRecordsCopied", CaughtUpReason(platform));
+        });
+
+    private static string CaughtUpReason(GuardedPlatform platform) =>
+        MirrorStatus.Read(platform.Find(Mirror)).Conditions.Single(condition => condition.Type == "CaughtUp").Reason;
 
     private static bool HasConnectors(GuardedPlatform platform) =>
         platform

@@ -24,6 +24,7 @@ public sealed class CaughtUpTests : IKafkaAdminProvider, IConnectApiProvider
     private readonly StubCluster _source = new();
     private readonly StubCluster _target = new();
     private readonly Dictionary<PartitionId, long> _positions = [];
+    private readonly HashSet<string> _shortLived = [];
     private readonly SimulatedConnect _connect = new(ResourceKey.Parse("KafkaConnect/streaming/mover"), () => true);
     private readonly MirrorProgressReader _reader;
     private readonly JsonNode _manifest = JsonNode.Parse(
@@ -198,6 +199,22 @@ public sealed class CaughtUpTests : IKafkaAdminProvider, IConnectApiProvider
         Assert.Equal(reason, await CheckAsync());
     }
 
+    [Theory]
+    [InlineData(0, Copied)]
+    [InlineData(30, "RetentionTooShort")]
+    public async Task Corrected_retention_leaves_a_gap_only_if_the_target_has_deleted_records(int start, string reason)
+    {
+        _shortLived.Add(Orders.Topic);
+        Assert.Equal("RetentionTooShort", await CheckAsync());
+        _target.Partitions[Orders] = new OffsetRange(start, 100);
+        await CheckAsync();
+        Assert.Single(_ledger.Gaps);
+
+        _shortLived.Clear();
+
+        Assert.Equal(reason, await CheckAsync());
+    }
+
     private void Copy(PartitionId partition, long records)
     {
         _source.Partitions[partition] = _target.Partitions[partition] = new OffsetRange(0, records);
@@ -223,7 +240,11 @@ public sealed class CaughtUpTests : IKafkaAdminProvider, IConnectApiProvider
     {
         var mirror = ResourceJson.Read<KafkaMirror>(Live.Json);
         var observed = await _reader.ReadAsync(mirror, new MirrorConnection { Target = "payments" }, default);
-        var reading = Assert.IsType<Observed<MirrorProgress>.Known>(observed).Value.Reading! with { State = _state };
+        var reading = Assert.IsType<Observed<MirrorProgress>.Known>(observed).Value.Reading! with
+        {
+            State = _state,
+            ShortLivedTopics = _shortLived,
+        };
         _ledger = _ledger.Check(reading, reading.Partitions.Keys.ToHashSet(), _now).Ledger;
         var status = new KafkaMirrorStatus()
             .WithGaps(_ledger.Gaps)

@@ -73,7 +73,7 @@ internal static class MirrorReasonRows
         ["TargetTopicMissing", "A topic or some of its partitions do not exist in the target yet.", CheckAcls],
         [
             "RetentionTooShort",
-            "A selected topic would inherit a shorter retention in the target than it has in the source.",
+            "A selected topic has, or would inherit, a shorter retention in the target than in the source.",
             "Set `retention.ms` or `retention.bytes` in a KafkaTopic of the target, or exclude the topic.",
         ],
         [

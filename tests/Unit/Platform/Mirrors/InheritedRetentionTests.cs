@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Mirrors;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Mirrors;
@@ -15,7 +16,7 @@ public sealed class InheritedRetentionTests
     [InlineData("""{"log.retention.bytes": 1000000}""", true, "a later topic would inherit retention.bytes=1000000")]
     public void New_copy_must_not_inherit_a_limit_of_the_target(string config, bool decidesItsSize, string? expected)
     {
-        var topic = new TopicRetention(Week, IsOwn: false) { DecidesItsSize = decidesItsSize };
+        var topic = new TopicRetention(Week, IsOwn: false) { Bytes = decidesItsSize ? 1 : null };
 
         var loss = MirrorRetention.FindInheritedLoss(
             (KafkaMirror)MirrorPlanningTests.Mirror.Value,
@@ -39,7 +40,7 @@ public sealed class InheritedRetentionTests
     {
         var mirror = (KafkaMirror)MirrorPlanningTests.Mirror.Value;
         var inSource = new TopicRetention(Week, IsOwn: false);
-        var declared = new TopicRetention(Week, IsOwn: true) { DecidesItsSize = true };
+        var declared = new TopicRetention(Week, IsOwn: true) { Bytes = 1 };
 
         var loss = MirrorRetention.FindInheritedLoss(
             mirror with
@@ -54,5 +55,35 @@ public sealed class InheritedRetentionTests
         );
 
         Assert.Equal(waits, loss is not null);
+    }
+
+    [Theory]
+    [InlineData("{}", Week, "source", false)]
+    [InlineData("{}", Week - 1, "source", true)]
+    [InlineData("{}", Week - 1, "target", false)]
+    [InlineData("""{"log.retention.bytes": 1000000}""", Week, "source", true)]
+    [InlineData("""{"log.retention.bytes": 1000000}""", Week, "target", false)]
+    public void Copy_that_inherited_a_limit_is_short_lived_unless_the_mirror_accepts_it(
+        string config,
+        long inTarget,
+        string defaultsFrom,
+        bool isShortLived
+    )
+    {
+        var mirror = (KafkaMirror)MirrorPlanningTests.Mirror.Value;
+        var settings = new Dictionary<string, ConfigValue> { ["use.defaults.from"] = new(defaultsFrom) };
+
+        var found = ShortLivedCopies.Find(
+            mirror with
+            {
+                Spec = mirror.Spec with { Config = settings },
+            },
+            (KafkaCluster)World.Cluster(config: config).Value,
+            new RetentionView(new Dictionary<string, TopicRetention> { ["orders.v1"] = new(Week, IsOwn: false) }),
+            new RetentionView(new Dictionary<string, TopicRetention> { ["orders.v1"] = new(inTarget, IsOwn: false) }),
+            new World().Observed
+        );
+
+        Assert.Equal(isShortLived, found.Contains("orders.v1"));
     }
 }
