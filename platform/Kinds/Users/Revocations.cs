@@ -98,6 +98,30 @@ internal static class Revocations
         return change with { Blocked = new BlockReason(TenantAccess.AccessRemains, explanation) };
     }
 
+    /// <summary>
+    /// Git still declares a user whose namespace is misspelled, and no revert could undo its revocation. Returns why the
+    /// removal needs an approval, or null if the revision has no such manifest.
+    /// </summary>
+    public static string? ExplainMisplaced(KafkaUser removed, Revision revision, ObservedState observed)
+    {
+        var misplaced = revision
+            .Resources.Values.Select(desired => desired.Value)
+            .OfType<KafkaUser>()
+            .FirstOrDefault(user =>
+                user.Metadata.Name == removed.Metadata.Name
+                && user.ClusterKey.Name == removed.ClusterKey.Name
+                && !IsKnown(user.ClusterKey)
+            );
+        return misplaced is not null && IsKnown(removed.ClusterKey)
+            ? $"the user has moved to namespace {misplaced.Key.Namespace}, where {misplaced.ClusterKey} does not exist"
+            : null;
+
+        bool IsKnown(ResourceKey key) =>
+            observed.Find(ResourceKinds.ObjectOf(key)) is not null
+            || revision.Resources.ContainsKey(key)
+            || observed.Others.Contain(key);
+    }
+
     private static Effect[] ReplaceCertificate(UserEffect.GiveCredential issue, KafkaUser user, KafkaCluster cluster)
     {
         var remaining = RotationNames.FitsCertificateSuffix(user)

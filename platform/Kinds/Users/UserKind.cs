@@ -134,6 +134,11 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
             : change;
     }
 
+    internal override string? ExplainRiskyRemoval(KubeObject live, Revision revision, ObservedState observed) =>
+        LiveRelatedResources.Read(live) is KafkaUser user
+            ? Revocations.ExplainMisplaced(user, revision, observed)
+            : null;
+
     internal override Change CheckAgainstDeletions(
         Change change,
         IReadOnlyList<Change> deletions,

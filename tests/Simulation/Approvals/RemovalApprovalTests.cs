@@ -19,6 +19,19 @@ public sealed class RemovalApprovalTests
         .Add("other.yaml", ClusterYaml.Replace("name: main", "name: other", StringComparison.Ordinal));
 
     [Fact]
+    public void User_with_a_misspelled_namespace_keeps_its_credential_until_the_revert() =>
+        Run(async platform =>
+        {
+            var uid = platform.Find(User)!.Uid;
+
+            await platform.CommitAsync(UserFile, UserYaml.Replace("streaming", "streamin"));
+
+            Assert.Contains("KafkaCluster/streamin/main does not exist", platform.BlockOf(User)!.Explanation);
+            await platform.CommitAsync(UserFile, UserYaml);
+            Assert.Equal((uid, null), (platform.Find(User)!.Uid, platform.BlockOf(User)));
+        });
+
+    [Fact]
     public void Removed_topic_waits_until_it_is_approved_and_the_audit_log_names_the_approver() =>
         Run(async platform =>
         {
