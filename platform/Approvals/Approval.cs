@@ -22,6 +22,9 @@ public sealed record Approval(string Result, DateTimeOffset End)
     /// <summary>Precedes the target in the result of a finalization.</summary>
     public const string FinalizationPrefix = "finalize=";
 
+    /// <summary>The value in the result of a setting that is removed.</summary>
+    private const string Default = "default";
+
     private const string Separator = " until ";
     private const string DateFormat = "yyyy-MM-dd";
     private const string TimeFormat = "yyyy-MM-dd'T'HH:mm:ssK";
@@ -64,7 +67,11 @@ public sealed record Approval(string Result, DateTimeOffset End)
     }
 
     /// <summary>Returns the result that a setting has a value. A list of values loses its spaces.</summary>
-    public static string OfSetting(string key, string value) => string.Concat($"{key}={value}".Split());
+    public static string OfSetting(string key, string? value) => string.Concat($"{key}={value ?? Default}".Split());
+
+    /// <summary>Returns whether a result removes a setting, so that it does not show the new value.</summary>
+    public static bool NamesDefault(string result) =>
+        result.Split(' ').Any(part => part.EndsWith($"={Default}", StringComparison.Ordinal));
 
     /// <summary>Returns whether every part of a result is approved.</summary>
     public bool Covers(string result) => !PartsOf(result).Except(PartsOf(Result), StringComparer.Ordinal).Any();

@@ -127,12 +127,14 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
         var found = live is null ? null : NeededApproval.Of(live);
         if (found?.ManifestHash != desired.Hash)
             found = null;
+        var predicted = NeededApproval.ForUpdate(change.Hazards, desired);
+        // Only the plan knows which value the commit gives a default, and the approver must see it.
+        if (found is not null && found.Result == predicted?.Result && Approval.NamesDefault(found.Result))
+            found = found with { Reason = predicted.Reason };
         if (kind.IsLossFoundByWorker && found is not null)
             return kind.MayStillCauseLoss(change, live!, observed) ? found : null;
         if (found is not null && change.Operation == ChangeOperation.Create)
             return found;
-
-        var predicted = NeededApproval.ForUpdate(change.Hazards, desired);
         if (predicted is null || found?.Result == predicted.Result)
             return predicted;
         var exemption = kind.FindExemption(predicted.Result);
@@ -186,6 +188,7 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
         live is not null
         && NeededApproval.Of(live) is { } reported
         && (reported.Result, reported.ManifestHash) == (needed.Result, needed.ManifestHash)
+        && (reported.Reason == needed.Reason || !Approval.NamesDefault(needed.Result))
         && ReportedBlock.Of(live)?.Reason is { Code: NeededApproval.Code } block
             ? block
             : null;

@@ -12,9 +12,9 @@ internal sealed class DeletionLimits(Revision revision, PlanPolicy policy, IRead
 
     public const string TooManyDeletes = nameof(TooManyDeletes);
 
-    private const string Approve = "'gitopskafka operations approve --commit SHA'";
-
     private readonly int _counted = limited.Count(deletion => !IsRevocation(deletion));
+
+    private string Approve => $"'gitopskafka operations approve --commit {revision.Commit.ShortSha}'";
 
     /// <param name="deletion">One of the limited deletions.</param>
     public BlockReason? Check(Change deletion)

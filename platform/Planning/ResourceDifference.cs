@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
@@ -151,7 +152,10 @@ internal sealed record ResourceDifference(
         // Scaling the resource changes the desired state, as editing the manifest does, so the generated objects follow
         // it.
         var isScaled = IsManifestApplied && Desired.IsScaledExternally && Deltas.IsEmpty && external.IsScaling;
-        var isDrift = IsManifestApplied && !isScaled && (Live is null || !Deltas.IsEmpty || external.IsDrift);
+        var isDrift =
+            IsManifestApplied
+            && !isScaled
+            && (Live is null || !Deltas.IsEmpty || (external.IsDrift && !AwaitsApproval));
         var managers = Live is null
             ? external.Managers
             :
@@ -185,6 +189,10 @@ internal sealed record ResourceDifference(
             blocked
         );
     }
+
+    /// <summary>Whether the server differs because the commit of the applied manifest still waits for its approval.</summary>
+    private bool AwaitsApproval =>
+        NeededApproval.Of(Live!) is { Commit: not null } needed && needed.ManifestHash == Desired.Hash;
 
     private bool IsNew => Live is null || (Desired.IsUnmanaged && Live.Annotation(MetadataKeys.DesiredHash) is null);
 

@@ -130,8 +130,7 @@ internal static class TopicSettingRisks
             yield return mayDelete ? Hazard.Loss(cause, ResultOf(key)) : new Hazard(RiskClass.Availability, cause);
         }
 
-        string ResultOf(string key) =>
-            Approval.OfSetting(key, (overrides ?? settings.After).GetValueOrDefault(key) ?? "default");
+        string ResultOf(string key) => Approval.OfSetting(key, (overrides ?? settings.After).GetValueOrDefault(key));
     }
 
     /// <summary>Returns the settings with which the failure of a broker can lose acknowledged records.</summary>

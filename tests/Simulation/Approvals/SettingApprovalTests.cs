@@ -36,6 +36,34 @@ public sealed class SettingApprovalTests
         });
 
     [Fact]
+    public void Dropped_line_waits_with_the_value_that_the_same_commit_gives_the_default() =>
+        Run(async platform =>
+        {
+            var dropped = TopicYaml[..TopicYaml.IndexOf("  config:", StringComparison.Ordinal)];
+
+            await platform.PushAsync(
+                Original.SetItem(TopicFile, dropped).SetItem(ClusterFile, ClusterYaml.Replace("1209600000", Hour))
+            );
+
+            Assert.Contains("retention.ms 30d → 1h", platform.BlockOf(Topic)!.Explanation);
+            Assert.Equal(platform.BlockOf(Topic)!.Explanation, Assert.Single(platform.Records).Status.Message);
+        });
+
+    [Fact]
+    public void Commit_that_waits_is_never_audited_as_drift() =>
+        Run(async platform =>
+        {
+            await platform.CommitAsync(TopicFile, TopicWith(Day));
+            await platform.CommitAsync(UserFile, UserYaml.Replace("[Read]", "[Read, Write]"));
+            await platform.AnnotateAsync(Topic, $"retention.ms={Day}{Until}");
+
+            Assert.Equal(Day, platform.Retention);
+            var events = platform.Platform.Events;
+            Assert.DoesNotContain(events, found => found is PlatformEvent.ChangeBlocked { Cause.Kind: "drift" });
+            Assert.DoesNotContain(events, found => found is PlatformEvent.ChangeRequested { Cause.Kind: "drift" });
+        });
+
+    [Fact]
     public void Line_that_the_plan_prints_approves_its_own_commit() =>
         Run(async platform =>
         {
