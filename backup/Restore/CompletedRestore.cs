@@ -7,8 +7,6 @@ namespace GitOpsKafka.Backup.Restore;
 /// <summary>Compares the result of a restore with the cluster. Thread-safe.</summary>
 internal static class CompletedRestore
 {
-    private const int MaxUntouched = 1000;
-
     /// <summary>A topic that a client has recreated after its loss must not pass for a restored one.</summary>
     /// <returns>Null if the restore wrote every topic of the cluster that matches its selection.</returns>
     public static async Task<IReadOnlyList<string>?> FindUntouchedAsync(
@@ -24,7 +22,7 @@ internal static class CompletedRestore
             .Where(topic => !topic.StartsWith("__", StringComparison.Ordinal))
             .Where(topic => TopicRename.SourcesOf(settings.Rename, topic).Any(settings.Topics.Matches))
             .Order(StringComparer.Ordinal)
-            .Take(MaxUntouched)
+            .Take(RestoreReport.MaxUntouchedTopics)
             .ToList();
         return untouched.Count > 0 ? untouched : null;
     }

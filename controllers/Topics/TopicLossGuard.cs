@@ -3,6 +3,7 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Backups;
@@ -103,7 +104,9 @@ internal sealed class TopicLossGuard(
         && ResourceKey.TryParse(awaited, out var restore)
         && await observer.GetLiveAsync(restore, cancellationToken) is { } live
         && live.IsConditionTrue("Ready")
-        && ResourceJson.Read<KafkaRestore>(live.Json).Status?.UntouchedTopics?.Contains(topic.TopicName) != true;
+        && (ResourceJson.Read<KafkaRestore>(live.Json).Status?.UntouchedTopics ?? [])
+            is { Count: < RestoreReport.MaxUntouchedTopics } untouched
+        && !untouched.Contains(topic.TopicName);
 
     /// <summary>Asks Kafka's controller, because a lagging broker omits a topic that exists.</summary>
     /// <exception cref="ServerApiException">The topic exists, or the controller did not respond.</exception>

@@ -56,7 +56,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: streaming, mirror: legacy}
             exp_annotations:
-              summary: KafkaMirror streaming/legacy has skipped or may have skipped records
+              summary: KafkaMirror streaming/legacy may lack records in its target
               description: The field status.gaps lists the offsets. Do not move producers to the target until you have restored the records or accepted the gaps.
       - {eval_time: 95m, alertname: KafkaMirrorGaps, exp_alerts: []}
 

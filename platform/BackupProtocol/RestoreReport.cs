@@ -3,6 +3,8 @@ namespace GitOpsKafka.Platform.BackupProtocol;
 /// <summary>The progress or the result of a restore. Immutable.</summary>
 public sealed record RestoreReport
 {
+    public const int MaxUntouchedTopics = 1000;
+
     public RestorePhase Phase { get; init; }
 
     /// <summary>The newest checkpoint that the restore reads. Null until it is planned.</summary>

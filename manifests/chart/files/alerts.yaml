@@ -191,7 +191,7 @@ groups:
         expr: max by (namespace, mirror) (gitopskafka_mirror_gaps) > 0
         labels: {severity: critical}
         annotations:
-          summary: KafkaMirror {{ $labels.namespace }}/{{ $labels.mirror }} has skipped or may have skipped records
+          summary: KafkaMirror {{ $labels.namespace }}/{{ $labels.mirror }} may lack records in its target
           description: The field status.gaps lists the offsets. Do not move producers to the target until you have restored the records or accepted the gaps.
 
   # A backup whose pods do not run has no metrics. GitOpsKafkaResourcesNotReady reports it.

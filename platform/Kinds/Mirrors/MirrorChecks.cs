@@ -92,8 +92,8 @@ public static class MirrorChecks
             MirrorGapReason.RetentionTooShort => CheckResult.Unhealthy(
                 CaughtUp,
                 RetentionTooShort,
-                $"the target deletes {range} earlier than the source; set retention.ms and retention.bytes in a "
-                    + $"KafkaTopic of the target; if this condition stays false, {remedy}"
+                $"the target deletes {range} earlier than the source; first set the retention in a KafkaTopic of "
+                    + $"the target, because the gap returns until then; if it remains afterward, {remedy}"
             ),
             _ => CheckResult.Unknown(CaughtUp, RecordsUnverified, $"the target may lack {range}; {remedy}"),
         };

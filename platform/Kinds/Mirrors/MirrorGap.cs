@@ -29,7 +29,9 @@ public sealed record MirrorGap
     public DateTimeOffset DetectedAt { get; init; }
 }
 
-/// <summary>Why a range is a gap. The status lists the gaps in this order.</summary>
+/// <summary>
+/// Why a range is a gap. The status lists the gaps in this order. A ledger stores the numbers, so add members at the end.
+/// </summary>
 public enum MirrorGapReason
 {
     /// <summary>The mirror did not copy the range, and never will.</summary>
@@ -37,9 +39,6 @@ public enum MirrorGapReason
 
     /// <summary>The topic has another ID. The mirror may skip the new topic's offsets below its position.</summary>
     TopicRecreated,
-
-    /// <summary>The target deletes records earlier than the source, although no manifest asks for that.</summary>
-    RetentionTooShort,
 
     /// <summary>The partition ends before the mirror's position, so the mirror may skip reused offsets.</summary>
     LogTruncated,
@@ -49,4 +48,7 @@ public enum MirrorGapReason
 
     /// <summary>The offsets do not show that the mirror has copied the range, or the target has lost it.</summary>
     Unverified,
+
+    /// <summary>The target deletes records earlier than the source, although no manifest asks for that.</summary>
+    RetentionTooShort,
 }

@@ -105,12 +105,12 @@ public sealed class MirrorRetention
         if (shorter.Count > 0)
             return Describe([.. shorter]);
 
-        return
-            SettingComparison.Limit(defaults, SizeKey) < long.MaxValue
+        return SettingComparison.Limit(defaults, SizeKey) < long.MaxValue
             && added.Find(topic => (topic.Target ?? topic.Source).Bytes is null).Name is { } limited
-            ? $"topic {limited} would inherit {SizeKey}={defaults[SizeKey]} in the target, which then deletes records "
-                + $"that the source may keep, so set {SizeKey} in a KafkaTopic of the target"
-            : FindLossOfLaterTopics(mirror, selection, inSource, defaults);
+                ? $"topic {limited} would inherit {SizeKey}={defaults[SizeKey]} in the target, which then deletes records "
+                    + $"that the source may keep, so set {SizeKey} in a KafkaTopic of the target"
+            : running is null ? FindLossOfLaterTopics(mirror, selection, inSource, defaults)
+            : null;
     }
 
     /// <summary>Returns whether <c>spec.config</c> asks for the defaults of the target, whatever they are.</summary>
@@ -132,7 +132,8 @@ public sealed class MirrorRetention
 
     /// <summary>
     /// A pattern also selects topics that do not exist yet, and MirrorMaker copies them without another change. A selected
-    /// topic that inherits its retention shows the default of the source.
+    /// topic that inherits its retention shows the default of the source. <see cref="ShortLivedCopies"/> covers a mirror
+    /// that runs already.
     /// </summary>
     private static string? FindLossOfLaterTopics(
         KafkaMirror mirror,
@@ -175,7 +176,7 @@ public sealed class MirrorRetention
         milliseconds == TopicRetention.Unlimited ? "unlimited" : Print.Duration(milliseconds);
 
     /// <returns>Null if the configuration does not determine the retention.</returns>
-    private static long? MillisecondsOf(IReadOnlyDictionary<string, string> config)
+    internal static long? MillisecondsOf(IReadOnlyDictionary<string, string> config)
     {
         if (SettingComparison.Items(config, PolicyKey) is { } policy && !policy.Contains("delete"))
             return TopicRetention.Unlimited;

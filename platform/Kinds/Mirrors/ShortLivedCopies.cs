@@ -22,7 +22,7 @@ public static class ShortLivedCopies
     {
         var defaultBytes = MirrorRetention.BytesOf(TopicDefaults.Of(SettingComparison.ConfigOf(target.Spec.Config)));
         var acceptsDefaults = MirrorRetention.UsesTargetDefaults(mirror);
-        var declared = new Lazy<ILookup<string, string>>(() => FindDeclaredSettings(target, observed));
+        var declared = new Lazy<ILookup<string, KafkaTopic>>(() => FindDeclared(target, observed));
         var found = new HashSet<string>(StringComparer.Ordinal);
         foreach (var (topic, source) in inSource.Topics)
         {
@@ -30,24 +30,26 @@ public static class ShortLivedCopies
             if (!inTarget.Topics.TryGetValue(name, out var copy))
                 continue;
             var expiresEarlier = copy.Milliseconds < source.Milliseconds && (copy.IsOwn || !acceptsDefaults);
-            var isSmaller =
-                (copy.Bytes ?? (acceptsDefaults ? null : defaultBytes)) < (source.Bytes ?? TopicRetention.Unlimited);
+            // The default size limit of the source is unknown, so only a limit of the topic itself is compared.
+            var isSmaller = (copy.Bytes ?? (acceptsDefaults ? null : defaultBytes)) < source.Bytes;
             if (
-                (expiresEarlier && !declared.Value[name].Contains("retention.ms"))
-                || (isSmaller && !declared.Value[name].Contains("retention.bytes"))
+                (expiresEarlier && !IsDeclared(MirrorRetention.MillisecondsOf, copy.Milliseconds))
+                || (isSmaller && !IsDeclared(MirrorRetention.BytesOf, copy.Bytes ?? defaultBytes))
             )
                 found.Add(topic);
+
+            // A manifest that has not been applied to Kafka decides nothing.
+            bool IsDeclared(Func<IReadOnlyDictionary<string, string>, long?> read, long? actual) =>
+                declared.Value[name].Any(manifest => read(SettingComparison.ConfigOf(manifest.Spec.Config)) == actual);
         }
 
         return found;
     }
 
-    /// <summary>Returns the keys that the KafkaTopics of a cluster set, by the name of the topic.</summary>
-    private static ILookup<string, string> FindDeclaredSettings(KafkaCluster target, ObservedState observed) =>
+    private static ILookup<string, KafkaTopic> FindDeclared(KafkaCluster target, ObservedState observed) =>
         new LiveRelatedResources(observed)
             .InAllNamespaces(KafkaTopic.KindName)
             .OfType<KafkaTopic>()
             .Where(topic => topic.ClusterKey == target.Key)
-            .SelectMany(topic => topic.Spec.Config.Keys, (topic, key) => (topic.TopicName, Key: key))
-            .ToLookup(setting => setting.TopicName, setting => setting.Key, StringComparer.Ordinal);
+            .ToLookup(topic => topic.TopicName, StringComparer.Ordinal);
 }

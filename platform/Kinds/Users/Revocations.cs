@@ -108,8 +108,10 @@ internal static class Revocations
             .Resources.Values.Select(desired => desired.Value)
             .OfType<KafkaUser>()
             .FirstOrDefault(user =>
-                user.Metadata.Name == removed.Metadata.Name
-                && user.ClusterKey.Name == removed.ClusterKey.Name
+                (user.Metadata.Name, user.UserName) == (removed.Metadata.Name, removed.UserName)
+                && (user.ClusterKey.Kind, user.ClusterKey.Name) == (removed.ClusterKey.Kind, removed.ClusterKey.Name)
+                // A user that has had access is not the result of a move.
+                && observed.Find(ResourceKinds.ObjectOf(user.Key))?.Status.UserName is null
                 && !IsKnown(user.ClusterKey)
             );
         return misplaced is not null && IsKnown(removed.ClusterKey)

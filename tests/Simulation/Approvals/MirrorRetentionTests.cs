@@ -128,10 +128,11 @@ public sealed class MirrorRetentionTests
             Assert.Equal("RetentionTooShort", CaughtUpReason(platform));
             Assert.Single(platform.Platform.Events, found => found is PlatformEvent.GapDetected { Topic: "refunds" });
 
-            await platform.CommitAsync(
-                "refunds.yaml",
-                TopicYaml.Replace("ledger", "refunds") + $"    retention.bytes: {Month}\n"
-            );
+            var declared = TopicYaml.Replace("ledger", "refunds");
+            await platform.CommitAsync("refunds.yaml", declared + "    retention.bytes: 1000000\n");
+            Assert.Equal("RetentionTooShort", CaughtUpReason(platform));
+
+            await platform.CommitAsync("refunds.yaml", declared + $"    retention.bytes: {Month}\n");
             Assert.Equal("AllRecordsCopied", CaughtUpReason(platform));
         });
 

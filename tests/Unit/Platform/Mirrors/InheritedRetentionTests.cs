@@ -79,11 +79,20 @@ public sealed class InheritedRetentionTests
                 Spec = mirror.Spec with { Config = settings },
             },
             (KafkaCluster)World.Cluster(config: config).Value,
-            new RetentionView(new Dictionary<string, TopicRetention> { ["orders.v1"] = new(Week, IsOwn: false) }),
+            new RetentionView(
+                new Dictionary<string, TopicRetention> { ["orders.v1"] = new(Week, IsOwn: false) { Bytes = 2_000_000 } }
+            ),
             new RetentionView(new Dictionary<string, TopicRetention> { ["orders.v1"] = new(inTarget, IsOwn: false) }),
             new World().Observed
         );
 
         Assert.Equal(isShortLived, found.Contains("orders.v1"));
     }
+
+    [Fact]
+    public void Gap_reasons_keep_the_numbers_that_stored_ledgers_have() =>
+        Assert.Equal(
+            ["Skipped", "TopicRecreated", "LogTruncated", "TopicDeleted", "Unverified"],
+            Enumerable.Range(0, 5).Select(number => $"{(MirrorGapReason)number}")
+        );
 }
