@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Output;
 

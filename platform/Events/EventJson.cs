@@ -34,7 +34,7 @@ internal static class EventJson
             Converters =
             {
                 new JsonStringEnumConverter(JsonNamingPolicy.CamelCase, allowIntegerValues: false),
-                new KeyConverter(),
+                new ResourceKeyConverter(),
                 new ElementConverter(),
             },
             TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { RemoveDerivedProperties } },
@@ -49,21 +49,6 @@ internal static class EventJson
             return;
         foreach (var property in type.Properties.Where(property => DerivedProperties.Contains(property.Name)).ToArray())
             type.Properties.Remove(property);
-    }
-
-    private sealed class KeyConverter : JsonConverter<ResourceKey>
-    {
-        public override ResourceKey Read(
-            ref Utf8JsonReader reader,
-            Type typeToConvert,
-            JsonSerializerOptions options
-        ) =>
-            ResourceKey.TryParse(reader.TokenType == JsonTokenType.String ? reader.GetString() : null, out var key)
-                ? key
-                : throw new JsonException("expected a resource key: Kind/namespace/name");
-
-        public override void Write(Utf8JsonWriter writer, ResourceKey value, JsonSerializerOptions options) =>
-            writer.WriteStringValue(value.ToString());
     }
 
     /// <summary>

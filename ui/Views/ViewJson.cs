@@ -18,16 +18,4 @@ internal static class ViewJson
     };
 
     public static string Serialize<TModel>(TModel model) => JsonSerializer.Serialize(model, Options);
-
-    private sealed class ResourceKeyConverter : JsonConverter<ResourceKey>
-    {
-        public override ResourceKey Read(
-            ref Utf8JsonReader reader,
-            Type typeToConvert,
-            JsonSerializerOptions options
-        ) => ResourceKey.Parse(reader.GetString()!);
-
-        public override void Write(Utf8JsonWriter writer, ResourceKey value, JsonSerializerOptions options) =>
-            writer.WriteStringValue(value.ToString());
-    }
 }
