@@ -1373,6 +1373,7 @@ webhooks:
     operations:
     - CREATE
     - UPDATE
+    - DELETE
     resources:
     - kafkaoperations
     scope: Namespaced

@@ -28,6 +28,7 @@ internal static class RuleCatalog
         Claims(),
         CaKeys(),
         ManualAdditions(),
+        RunningRecords(),
     ];
 
     private static RuleInfo[] Yaml() =>
@@ -351,6 +352,13 @@ internal static class RuleCatalog
             "GEN-191",
             "kubectl sets no field that the manifest in Git omits",
             "Changes are planned from the manifest, so the resource would show a setting that no server has."
+        );
+
+    private static RuleInfo RunningRecords() =>
+        Error(
+            "GEN-195",
+            "The record of a running operation is deleted only with an approval",
+            "Without its record, an operation such as a node replacement stops halfway."
         );
 
     private static RuleInfo Scale() =>

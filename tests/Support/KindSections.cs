@@ -54,7 +54,7 @@ internal static class KindSections
             [
                 .. WebhookRule(Plurals(_ => true), "CREATE, UPDATE, DELETE"),
                 .. WebhookRule(Plurals(kind => kind.Scale is not null, "/scale"), "UPDATE"),
-                .. RecordRule("CREATE, UPDATE"),
+                .. RecordRule("CREATE, UPDATE, DELETE"),
             ],
             ["mutating-rules"] = [.. WebhookRule(Plurals(_ => true), "CREATE, UPDATE"), .. RecordRule("UPDATE")],
         };

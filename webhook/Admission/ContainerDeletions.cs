@@ -8,8 +8,8 @@ namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>
 /// Guards the objects whose deletion removes their contents without any other check: a namespace with retained or
-/// protected PVCs (GEN-187), a CRD while resources exist (GEN-188), and those of <see cref="ClusterDataDeletions"/>. Pure.
-/// See decision 0008.
+/// protected PVCs (GEN-187), a CRD while resources exist (GEN-188), and those of <see cref="ClusterDataDeletions"/> and
+/// <see cref="RecordDeletions"/>. Pure. See decision 0008.
 /// </summary>
 internal static class ContainerDeletions
 {
@@ -20,6 +20,7 @@ internal static class ContainerDeletions
             || IsOfType(request, CrdWriter.Definitions)
             || IsOfType(request, ResourceType.PersistentVolumeClaims)
             || IsOfType(request, ResourceType.Secrets)
+            || IsOfType(request, ResourceType.KafkaOperations)
         );
 
     /// <param name="observed">Null if the caches may be stale.</param>
@@ -35,6 +36,8 @@ internal static class ContainerDeletions
             return AdmissionDecision.Allow;
         if (IsOfType(request, ResourceType.Namespaces))
             return DecideNamespace(request, observed);
+        if (IsOfType(request, ResourceType.KafkaOperations))
+            return RecordDeletions.Decide(request, observed, now);
         return IsOfType(request, CrdWriter.Definitions)
             ? DecideDefinition(request.Name, observed)
             : ClusterDataDeletions.Decide(request, requester, observed, now);

@@ -239,7 +239,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 - apiGroups: [operations.gitopskafka.io]
   apiVersions: [v1alpha1]
   resources: [kafkaoperations]
-  operations: [CREATE, UPDATE]
+  operations: [CREATE, UPDATE, DELETE]
   scope: Namespaced
 # END generated
 {{- end }}

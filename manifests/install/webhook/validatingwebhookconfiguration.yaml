@@ -38,7 +38,7 @@ webhooks:
       - apiGroups: [operations.gitopskafka.io]
         apiVersions: [v1alpha1]
         resources: [kafkaoperations]
-        operations: [CREATE, UPDATE]
+        operations: [CREATE, UPDATE, DELETE]
         scope: Namespaced
       # END generated
     failurePolicy: Fail

@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -130,6 +131,48 @@ public sealed class ContainerDeletionTests
 
         Assert.Equal(isAllowed, Delete(name, observed, CrdWriter.Definitions).IsAllowed());
         Assert.True(Delete(name, Observe(), CrdWriter.Definitions).IsAllowed());
+    }
+
+    [Theory]
+    [InlineData(OperationPhase.Running, "live", "", false)]
+    [InlineData(OperationPhase.Running, "unknown", "", false)]
+    [InlineData(OperationPhase.Running, "live", "delete until 1999-01-01", false)]
+    [InlineData(OperationPhase.Running, "live", "delete until 2099-01-01", true)]
+    [InlineData(OperationPhase.Running, "terminating", "", true)]
+    [InlineData(OperationPhase.Running, "deleted", "", true)]
+    [InlineData(OperationPhase.Waiting, "live", "", true)]
+    [InlineData(OperationPhase.Succeeded, "unknown", "", true)]
+    public void Record_of_a_running_operation_needs_an_approval_while_its_cluster_stays(
+        OperationPhase phase,
+        string state,
+        string approval,
+        bool isAllowed
+    )
+    {
+        const string Prod = "KafkaCluster/streaming/prod";
+        var cluster = JsonNode.Parse(Reviews.Prod)!;
+        if (state == "terminating")
+            cluster["metadata"]!["deletionTimestamp"] = "2027-01-01T00:00:00Z";
+        var observed = state == "deleted" ? Observe() : Observe(KubeObject.Of(ResourceKinds.Clusters, cluster));
+        var record = new KafkaOperation
+        {
+            Spec = new()
+            {
+                Type = "replacement",
+                Target = "1",
+                Resource = Prod,
+                Parent = Prod,
+            },
+            Status = new() { Phase = phase },
+        };
+        var json = record.ToObject().ToNode();
+        json["metadata"]!["annotations"] = new JsonObject { [MetadataKeys.Approve] = approval };
+
+        var response = Delete(record.Key.Name, state == "unknown" ? null : observed, record.Key.Type, $"{json}");
+
+        Assert.Equal(isAllowed, response.IsAllowed());
+        if (!isAllowed && state == "live")
+            Assert.Contains($"'gitopskafka operations cancel {record.Key.Name} -n streaming'", response.Message());
     }
 
     private static KubeObject Claim(string? deletedAt = null)
