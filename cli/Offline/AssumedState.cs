@@ -146,11 +146,7 @@ internal sealed class AssumedState
         Store(KubeObject.Of(applied.Key.Type, json));
     }
 
-    private void Store(KubeObject live)
-    {
-        var objects = _state.OfType(live.Key.Type).SetItem(live.Key, live);
-        _state = _state with { Objects = _state.Objects.SetItem(live.Key.Type, objects) };
-    }
+    private void Store(KubeObject live) => _state = _state.With(live);
 
     private static string UidOf(KubeObject applied) => applied.Uid.Length > 0 ? applied.Uid : applied.Key.ToString();
 

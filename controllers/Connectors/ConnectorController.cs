@@ -1,11 +1,11 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
@@ -25,6 +25,7 @@ internal sealed class ConnectorController(
     ConnectRejections rejections,
     PolicyReader policies,
     OffsetChanger offsets,
+    ConnectorRestarter restarts,
     DeletionGate gate
 ) : DependentController(resources, cache), IRetriedController
 {
@@ -57,11 +58,16 @@ internal sealed class ConnectorController(
     protected override bool MayBeBlockedByServer(DesiredResource desired) =>
         base.MayBeBlockedByServer(desired) || ((KafkaConnector)desired.Value).Spec.PreservedConfig is { Count: > 0 };
 
+    protected override Task<StepResult?> CheckAsync(ChangeRun run, CancellationToken cancellationToken) =>
+        offsets.SkipAsync(run, cancellationToken);
+
     protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
     {
         var connect = ParentOf(run.Desired);
         var views = await connects.For(connect).DescribeConnectorsAsync(cancellationToken);
-        return (await policies.ObserveAsync(run, connect, cancellationToken)).WithView(connect, views);
+        var observed = (await policies.ObserveAsync(run, connect, cancellationToken)).WithView(connect, views);
+        observed = await offsets.ObserveAsync((KafkaConnector)run.Desired.Value, observed, cancellationToken);
+        return await restarts.ObserveAsync(run, observed, cancellationToken);
     }
 
     protected override async Task<StepResult> ReconcileAsync(
@@ -89,14 +95,17 @@ internal sealed class ConnectorController(
             return run.Complete(observed);
         }
 
-        if (await offsets.TryInheritAsync(run, cancellationToken))
-            return new StepResult.Replan();
+        var record = OffsetRequests.FindRecord(connector, observed);
+        if (record is not null)
+            OperationTracker.ListResult(run, record);
 
         try
         {
             if (change?.Effects.Any(effect => effect is ConnectorEffect.ChangeConnectorOffsets) == true)
                 return await ChangeOffsetsAsync(run, change, observed, cancellationToken);
-            await WriteAsync(run, change?.Effects ?? [], observed, cancellationToken);
+            var write = () => WriteAsync(run, change?.Effects ?? [], observed, cancellationToken);
+            if (await restarts.WriteAsync(run, observed, write, cancellationToken) is { } step)
+                return step;
         }
         catch (ServerApiException rejection) when (rejection.IsRejection)
         {
@@ -117,7 +126,6 @@ internal sealed class ConnectorController(
             || !ConnectorConfig.IsApplied(connector, view)
         )
             return ConnectorWriter.WaitUntilApplied(connector.ConnectKey);
-        var restartRequest = observed.Find(run.Desired.Manifest.Key)?.Annotation(NodeAnnotations.RestartReason);
         await status.WriteAsync(
             run.Resource,
             live =>
@@ -126,10 +134,10 @@ internal sealed class ConnectorController(
                     view,
                     restarts: 0,
                     connector.Spec.AutoRestart is not null,
-                    status.Now
+                    status.Now,
+                    record
                 ) with
                 {
-                    RestartedFor = restartRequest,
                     OnlyObserved = null,
                 },
             cancellationToken
@@ -146,8 +154,7 @@ internal sealed class ConnectorController(
     )
     {
         var connector = (KafkaConnector)run.Desired.Value;
-        var view = observed.Connectors[connector.ConnectKey].GetValueOrDefault(connector.ConnectorName);
-        return offsets.AdvanceAsync(run, view, PrepareAsync, cancellationToken);
+        return offsets.AdvanceAsync(run, observed, PrepareAsync, cancellationToken);
 
         async Task<StepResult?> PrepareAsync()
         {

@@ -13,6 +13,7 @@ internal static class ConnectorModule
             .AddSingleton<ConnectorMonitor>()
             .AddSingleton<ConnectRejections>()
             .AddSingleton<OffsetChanger>()
+            .AddSingleton<ConnectorRestarter>()
             .AddSingleton<ConnectorRemover>()
             .AddLoop<ConnectLoop>()
             .AddLoop<ExternalConnectLoop>()

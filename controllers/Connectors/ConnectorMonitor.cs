@@ -6,6 +6,7 @@ using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -57,12 +58,13 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
             // The reconciler requests a change for a connector that differs from its resource. Only the change that
             // ends a hold may replace the hold in the status.
             var view = views.GetValueOrDefault(connector.ConnectorName);
-            var awaitsChange = Hold.ReportedBy(live) is not null || (!isObserved && OffsetRequests.IsAwaited(live));
+            var awaitsChange = Hold.ReportedBy(live) is not null || (!isObserved && OffsetRequests.IsAwaited(live, observed));
             if (view is not null && ConnectorConfig.IsApplied(connector, view) && !awaitsChange)
                 await ReconcileAsync(
                     live,
                     WithAllowedRestarts(live, connector, observed, isObserved),
                     view,
+                    OffsetRequests.FindRecord(connector, observed),
                     api,
                     cancellationToken
                 );
@@ -139,6 +141,7 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
         KubeObject live,
         KafkaConnector connector,
         ConnectorView view,
+        KafkaOperation? offsets,
         IConnectApi api,
         CancellationToken cancellationToken
     )
@@ -152,7 +155,7 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
         );
         var next = isRestarted
             ? ConnectorStatus.Restarted(live, view, restarts, time.GetUtcNow())
-            : ConnectorStatus.FromView(live, view, restarts, willRestart, time.GetUtcNow());
+            : ConnectorStatus.FromView(live, view, restarts, willRestart, time.GetUtcNow(), offsets);
         if (ApplyRejection.WouldBeHiddenBy(next, live))
             return;
         // The next pass repeats a write that fails or is outdated, but it could not count the restart.

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Controllers.Migrations.Connectors;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
@@ -9,7 +10,8 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Controllers.Connectors;
 
@@ -18,78 +20,82 @@ namespace GitOpsKafka.Controllers.Connectors;
 /// between only repeats a write that nothing has used yet. Thread-safe.
 /// </summary>
 internal sealed class OffsetChanger(
-    UncachedObserver observer,
+    IKubernetesApi kubernetes,
     IConnectApiProvider connects,
-    OperationTracker operations,
-    StatusWriter status
+    OperationTracker operations
 )
 {
     private static readonly JsonElement Null = JsonElement.Parse("null");
 
-    /// <summary>Lets a new resource continue the request that a renamed or recreated one has left open.</summary>
-    /// <returns>Whether the request is now pending.</returns>
-    public async Task<bool> TryInheritAsync(ChangeRun run, CancellationToken cancellationToken)
+    /// <summary>Adds the Connect cluster and the current record of the request, from which the planner decides.</summary>
+    public async Task<ObservedState> ObserveAsync(
+        KafkaConnector connector,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        if (connector.Spec.Offsets is null)
+            return observed;
+        if (await kubernetes.GetAsync(ResourceKinds.ObjectOf(connector.ConnectKey), cancellationToken) is { } connect)
+            observed = observed.With(connect);
+        if (
+            OffsetRequests.RequestOf(connector, observed) is { } request
+            && await kubernetes.GetAsync(request.Key.Under(request.Parent), cancellationToken) is { } record
+        )
+            return observed.With(record);
+
+        var @namespace = connector.ConnectKey.Namespace;
+        var records = await kubernetes.ListAsync(ResourceType.KafkaOperations, @namespace, null, cancellationToken);
+        return records.Items.Aggregate(observed, (known, other) => known.With(other));
+    }
+
+    /// <summary>Records the request that a new resource skips. Only its first generation shows that request.</summary>
+    /// <returns>Null if the manifest may be applied.</returns>
+    public async Task<StepResult?> SkipAsync(ChangeRun run, CancellationToken cancellationToken)
     {
         var connector = (KafkaConnector)run.Desired.Value;
         if (connector.Spec.Offsets is not { } offsets || !OffsetRequests.IsSkipped(offsets, run.Resource.Live))
-            return false;
+            return null;
 
-        var connect = await observer.GetLiveAsync(connector.ConnectKey, cancellationToken);
+        // A cache may not show yet that the resource exists without the request.
+        var live = await kubernetes.GetAsync(run.Resource.Key, cancellationToken);
+        var observed = await ObserveAsync(connector, ObservedState.Unknown, cancellationToken);
         if (
-            OffsetRequests.RequestOf(connector, connect) is not { } request
-            || !await operations.IsOpenAsync(request, cancellationToken)
+            !OffsetRequests.IsSkipped(offsets, live)
+            || OffsetRequests.RequestOf(connector, observed) is not { } request
+            || observed.Objects.GetValueOrDefault(ResourceType.KafkaOperations, []).ContainsKey(request.Key.Under(request.Parent))
+            || OffsetRequests.FindRecord(connector, observed) is not null
+            || ServerPolicy.Of(connector.ConnectKey, observed).IsReadOnly
         )
-            return false;
+            return null;
 
-        var health = new Health.Progressing("Progressing", $"continuing the offset request {offsets.Id}");
-        await status.WriteAsync(
-            run.Resource,
-            live => OffsetRequests.Reopen(ConnectorStatus.Of(live, health, status.Now), offsets.Id),
-            cancellationToken
-        );
-        return true;
+        try
+        {
+            await operations.SkipAsync(run, request, OffsetRequests.Skipped, cancellationToken);
+            return null;
+        }
+        catch (KubernetesApiException outdated) when (outdated.IsConflict)
+        {
+            return new StepResult.Replan();
+        }
     }
 
     /// <param name="prepare">Stops and configures the connector. It returns null if that is done.</param>
     public async Task<StepResult> AdvanceAsync(
         ChangeRun run,
-        ConnectorView? view,
+        ObservedState observed,
         Func<Task<StepResult?>> prepare,
         CancellationToken cancellationToken
     )
     {
-        // A cached resource may not list the request yet.
         var connector = (KafkaConnector)run.Desired.Value;
-        run.Resource.Confirm(await observer.GetLiveAsync(connector.Key, cancellationToken));
-        if (OffsetRequests.FindPending(connector, run.Resource.Live) is null)
-            return new StepResult.Replan();
-
-        var connect = await observer.GetLiveAsync(connector.ConnectKey, cancellationToken);
-        if (OffsetRequests.RequestOf(connector, connect) is not { } request)
+        if (OffsetRequests.RequestOf(connector, observed) is not { } request)
             return new StepResult.Requeue("ClusterNotFound", $"{connector.ConnectKey} is missing or invalid");
 
-        var (step, finished) = await operations.AdvanceAsync(run, request, TakeStepAsync, cancellationToken);
-        if (finished is null)
-            return step!;
-
-        var result = finished.Status.Phase;
-        var failure = result == OperationPhase.Succeeded ? null : $"{result}: {finished.Status.Message}";
-        if (request.Reuses(finished))
-            failure = "its id was applied with other offsets";
-
-        var health = new Health.Progressing("Progressing", $"the offset request has the result {result}");
-        await status.WriteAsync(
-            run.Resource,
-            live =>
-                OffsetRequests.Record(
-                    ConnectorStatus.Of(live, health, status.Now),
-                    request.Key.Request,
-                    isApplied: failure is null,
-                    failure
-                ),
-            cancellationToken
-        );
-        return new StepResult.Replan();
+        var view = observed.Connectors[connector.ConnectKey].GetValueOrDefault(connector.ConnectorName);
+        request = request with { ReportedResult = HandledRequestLoop.FindResult(request, run.Resource.Live) };
+        var (step, _) = await operations.AdvanceAsync(run, request, TakeStepAsync, cancellationToken);
+        return step ?? new StepResult.Replan();
 
         async Task<StepResult> TakeStepAsync(TrackedOperation operation)
         {

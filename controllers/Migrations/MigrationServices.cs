@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Migrations.Connectors;
 using GitOpsKafka.Controllers.Migrations.Groups;
 using GitOpsKafka.Controllers.Migrations.Users;
 using GitOpsKafka.Controllers.Operations;
@@ -17,6 +18,7 @@ internal static class MigrationServices
             .AddLoop<AcceptanceLoop>()
             .AddLoop<UserHistoryLoop>()
             .AddLoop<ProgressRecordLoop>()
+            .AddLoop<HandledRequestLoop>()
             .AddLoop<ResetLedgerLoop>()
             .AddSingleton<IRecordMigration>(provider => provider.GetRequiredService<ResetLedgerLoop>());
 }

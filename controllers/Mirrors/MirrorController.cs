@@ -8,7 +8,6 @@ using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
@@ -24,6 +23,7 @@ internal sealed class MirrorController(
     DependentDeleter deleter,
     StatusWriter status,
     IConnectApiProvider connects,
+    ConnectorRestarter restarts,
     IKafkaAdminProvider kafka
 ) : DependentController(resources, cache)
 {
@@ -56,7 +56,8 @@ internal sealed class MirrorController(
     {
         var connect = ParentOf(run.Desired);
         var views = await connects.For(connect).DescribeConnectorsAsync(cancellationToken);
-        return run.Resource.ToObservedState().WithView(connect, new MirrorConnectorViews(views));
+        var observed = run.Resource.ToObservedState().WithView(connect, new MirrorConnectorViews(views));
+        return await restarts.ObserveAsync(run, observed, cancellationToken);
     }
 
     protected override async Task<StepResult> ReconcileAsync(
@@ -84,7 +85,9 @@ internal sealed class MirrorController(
         var connect = connects.For(mirror.ConnectKey);
         try
         {
-            await ConnectorWriter.WriteAsync(connect, run, change?.Effects ?? [], cancellationToken);
+            var write = () => ConnectorWriter.WriteAsync(connect, run, change?.Effects ?? [], cancellationToken);
+            if (await restarts.WriteAsync(run, observed, write, cancellationToken) is { } step)
+                return step;
         }
         catch (ServerApiException rejection)
             when (rejection.Message.Contains(MirrorSecret.RevisionKeyOf(connection.Revision), StringComparison.Ordinal))
@@ -99,14 +102,10 @@ internal sealed class MirrorController(
         var views = await connect.DescribeConnectorsAsync(cancellationToken);
         if (!MirrorConnectors.AreApplied(MirrorConnectors.Of(mirror, connection), views))
             return ConnectorWriter.WaitUntilApplied(mirror.ConnectKey);
-        var restartRequest = live?.Annotation(NodeAnnotations.RestartReason);
         await status.WriteAsync(
             run.Resource,
             latest =>
-                MirrorStatus.Read(latest).WithConnectors(latest, views, 0, isRestarted: false, status.Now) with
-                {
-                    RestartedFor = restartRequest,
-                },
+                MirrorStatus.Read(latest).WithConnectors(latest, views, 0, isRestarted: false, status.Now),
             cancellationToken
         );
         return run.Complete(observed);

@@ -56,14 +56,7 @@ internal sealed class OperationTracker(
                 return (result, null);
 
             _followed.TryRemove(operation.Record.Key, out _);
-
-            // A change that is delivered again lists its operation again, because its outcome was not published.
-            if (operation.Status.Phase == OperationPhase.Succeeded && operation.Status.Change == run.Request.ChangeId)
-            {
-                var lines = (operation.Status.Details ?? []).Prepend(operation.Record.Spec.Description);
-                run.CompletedSteps.AddRange(lines.Except(run.CompletedSteps).ToList());
-            }
-
+            ListResult(run, operation.Record);
             return (null, operation.Record);
         }
         catch (KubernetesApiException outdated) when (outdated.IsConflict)
@@ -73,11 +66,28 @@ internal sealed class OperationTracker(
         }
     }
 
-    /// <summary>Returns whether a request has a record that does not conclude it.</summary>
-    public async Task<bool> IsOpenAsync(OperationRequest request, CancellationToken cancellationToken) =>
-        await kubernetes.GetAsync(request.Key.Under(request.Parent), cancellationToken) is { } live
-        && KafkaOperation.Read(live) is { } record
-        && !request.IsConcludedBy(record);
+    /// <summary>A change that is delivered again lists its operation again, because its outcome was not published.</summary>
+    public static void ListResult(ChangeRun run, KafkaOperation record)
+    {
+        if (record.Status.Phase != OperationPhase.Succeeded || record.Status.Change != run.Request.ChangeId)
+            return;
+
+        var lines = (record.Status.Details ?? []).Prepend(record.Spec.Description);
+        run.CompletedSteps.AddRange(lines.Except(run.CompletedSteps).ToList());
+    }
+
+    /// <summary>Creates the record of a request that never runs.</summary>
+    /// <exception cref="KubernetesApiException">A conflict shows that the request has a record.</exception>
+    public Task SkipAsync(
+        ChangeRun run,
+        OperationRequest request,
+        KafkaOperationStatus result,
+        CancellationToken cancellationToken
+    ) =>
+        new TrackedOperation(store, new KafkaOperation { Spec = SpecOf(run, request), Status = result }).SaveAsync(
+            result,
+            cancellationToken
+        );
 
     /// <summary>Returns a wait that may outlast the timeout for a dependency.</summary>
     public StepResult.Requeue Wait(ChangeRun run, string reason, string message) =>
@@ -152,7 +162,7 @@ internal sealed class OperationTracker(
     )
     {
         var key = request.Key.Under(request.Parent);
-        var doubt = request.IsRemembered ? await FindDoubtAsync(run, request, cancellationToken) : null;
+        var doubt = request is { IsRemembered: true, IsHarmless: false } ? await FindDoubtAsync(run, request, cancellationToken) : null;
         try
         {
             if (await kubernetes.GetAsync(key, cancellationToken) is not { } live)
@@ -242,22 +252,13 @@ internal sealed class OperationTracker(
     private static KafkaOperationSpec SpecOf(ChangeRun run, OperationRequest request)
     {
         var cause = run.Request.Cause;
-        return new KafkaOperationSpec
+        return request.ToSpec(run.Desired.Key) with
         {
-            Type = request.Key.Type,
-            Server = request.Key.Server,
-            Target = request.Key.Target,
-            Request = request.Key.Request,
-            Description = request.Description,
-            Hash = request.Hash,
-            Resource = $"{run.Desired.Key}",
-            Parent = $"{request.Parent}",
             Cause = cause.Kind,
             Commit = cause.IsCausedByCommit ? cause.Commit.Sha : null,
             RequestedBy = cause.IsCausedByCommit
                 ? cause.Commit.DescribeAuthors()
                 : cause.Reason ?? string.Join(", ", cause.Managers),
-            Remembered = request.IsRemembered,
         };
     }
 }

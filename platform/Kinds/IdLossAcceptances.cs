@@ -4,8 +4,8 @@ using GitOpsKafka.Platform.Objects;
 namespace GitOpsKafka.Platform.Kinds;
 
 /// <summary>
-/// Records the approvals of a loss of schema IDs in the status of a registry, so that a revert to one of them accepts
-/// no later loss. Pure.
+/// Keeps the last approval of a loss of schema IDs in the status of a registry. The IDs that were recorded under another
+/// value no longer count. Pure.
 /// </summary>
 public static class IdLossAcceptances
 {
@@ -15,26 +15,20 @@ public static class IdLossAcceptances
     public const string Result = "schema-id-loss";
 
     public const string Description =
-        "The last 100 approvals of a loss of schema IDs, oldest first. None of them accepts another loss.";
-
-    private const int MaxRecorded = 100;
+        "The last approval of a loss of schema IDs. The IDs that were recorded before it no longer count.";
 
     /// <summary>Returns the approval that is in effect, or null.</summary>
-    public static string? FindCurrent(KubeObject registry) => Read(registry).LastOrDefault();
+    public static string? FindCurrent(KubeObject registry) =>
+        registry.At("status", Field).Items().Select(item => item.GetString()).LastOrDefault();
 
     /// <summary>Returns the next value of the status field; null if it is empty.</summary>
     /// <param name="granted">The approval that the worker has received for the registry; null for none.</param>
     public static IReadOnlyList<string>? Of(KubeObject registry, GrantedApproval? granted)
     {
-        var values = Read(registry);
-        if (granted is not null && IsNew(granted, registry))
-            values.Add(granted.Value);
-        return values.Count == 0 ? null : [.. values.TakeLast(MaxRecorded)];
+        var current = granted is not null && IsNew(granted, registry) ? granted.Value : FindCurrent(registry);
+        return current is null ? null : [current];
     }
 
     internal static bool IsNew(GrantedApproval granted, KubeObject registry) =>
-        granted.Covers(Result) && !Read(registry).Contains(granted.Value);
-
-    private static List<string> Read(KubeObject registry) =>
-        [.. registry.At("status", Field).Items().Select(item => item.GetString()!)];
+        granted.Covers(Result) && granted.Value != FindCurrent(registry);
 }

@@ -97,6 +97,10 @@ public sealed record KafkaOperation
             ? $"commit {commit}, or the earlier edit of {Resource} with the request if both were applied together"
             : $"the change of {Resource}";
 
+    /// <summary>Returns whether the ID is known to be handled with other parameters, so these never run.</summary>
+    public bool HasResultOfOtherThan(string hash) =>
+        Status.Phase is OperationPhase.Succeeded or OperationPhase.Skipped && Spec.Hash.Length > 0 && Spec.Hash != hash;
+
     /// <returns>Null if the object is not a valid record, or if its name is not the one of its key.</returns>
     public static KafkaOperation? Read(KubeObject live)
     {

@@ -26,4 +26,7 @@ public enum OperationPhase
 
     /// <summary>The request was removed. If it returns, it starts another attempt.</summary>
     Withdrawn,
+
+    /// <summary>The request came with a new resource, and never runs.</summary>
+    Skipped,
 }

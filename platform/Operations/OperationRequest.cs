@@ -18,6 +18,9 @@ public sealed record OperationRequest(OperationKey Key, ResourceKey Parent, stri
     /// <inheritdoc cref="KafkaOperationSpec.Remembered"/>
     public bool IsRemembered { get; init; }
 
+    /// <summary>Whether a repetition loses nothing, so that a request that may have run needs no approval.</summary>
+    public bool IsHarmless { get; init; }
+
     /// <summary>Why a person must approve the operation, as a phrase that follows "because"; otherwise null.</summary>
     public string? ApprovalReason { get; init; }
 
@@ -30,13 +33,24 @@ public sealed record OperationRequest(OperationKey Key, ResourceKey Parent, stri
     public static string HashOf<T>(T parameters) =>
         CanonicalJson.Hash(JsonSerializer.SerializeToElement(parameters, ResourceJson.Options))[..16];
 
+    /// <summary>Returns the spec of a new record, without its cause.</summary>
+    public KafkaOperationSpec ToSpec(ResourceKey resource) =>
+        new()
+        {
+            Type = Key.Type,
+            Server = Key.Server,
+            Target = Key.Target,
+            Request = Key.Request,
+            Description = Description,
+            Hash = Hash,
+            Resource = $"{resource}",
+            Parent = $"{Parent}",
+            Remembered = IsRemembered,
+        };
+
     /// <returns>Null if there is no record, or if it was not observed. Only a worker can rely on its absence.</returns>
     public KafkaOperation? FindRecord(ObservedState observed) =>
         observed.FindIfObserved(Key.Under(Parent)) is { } live ? KafkaOperation.Read(live) : null;
-
-    /// <summary>Returns whether the ID is known to have succeeded with other parameters, so it never runs again.</summary>
-    public bool Reuses(KafkaOperation? record) =>
-        record is { Status.Phase: OperationPhase.Succeeded, Spec.Hash.Length: > 0 } && record.Spec.Hash != Hash;
 
     /// <summary>Returns whether a record has the final result of this request.</summary>
     public bool IsConcludedBy(KafkaOperation? record) =>

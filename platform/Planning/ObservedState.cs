@@ -51,6 +51,13 @@ public sealed record ObservedState(
     /// </exception>
     public KubeObject? Find(ObjectKey key) => OfType(key.Type).GetValueOrDefault(key);
 
+    /// <summary>Adds or replaces one object. Its type counts as observed afterward.</summary>
+    public ObservedState With(KubeObject live) =>
+        this with
+        {
+            Objects = Objects.SetItem(live.Key.Type, Objects.GetValueOrDefault(live.Key.Type, []).SetItem(live.Key, live)),
+        };
+
     /// <summary>Also returns null if the type was not observed, as in a view that only displays pods.</summary>
     internal KubeObject? FindIfObserved(ObjectKey key) => Objects.GetValueOrDefault(key.Type)?.GetValueOrDefault(key);
 

@@ -76,7 +76,7 @@ public sealed class OperationItem(KafkaOperation operation)
     public string? Remedy =>
         operation.Status.Phase switch
         {
-            OperationPhase.Succeeded or OperationPhase.Withdrawn => null,
+            OperationPhase.Succeeded or OperationPhase.Withdrawn or OperationPhase.Skipped => null,
             _ when !Finished && OperationType.Of(operation)?.WayOut is { } wayOut => wayOut,
             OperationPhase.Unconfirmed => "Check the state of the server before you make a new request.",
             OperationPhase.Rejected when operation.ResourceUid is not null => "Make a corrected request.",
@@ -94,7 +94,7 @@ public sealed class OperationItem(KafkaOperation operation)
             OperationPhase.Running => StatusLevel.Neutral,
             OperationPhase.Waiting => StatusLevel.Warning,
             OperationPhase.Succeeded => StatusLevel.Success,
-            OperationPhase.Canceled or OperationPhase.Withdrawn => StatusLevel.Inactive,
+            OperationPhase.Canceled or OperationPhase.Withdrawn or OperationPhase.Skipped => StatusLevel.Inactive,
             _ => StatusLevel.Error,
         };
 

@@ -60,7 +60,7 @@ internal sealed record Module(string Name, params string[] Uses)
         new("Connect", "Clusters", "Users", "Topics", "Karapace"),
         new("Connectors", "Clusters", "ExternalClusters", "ExternalServices", "Topics", "Connect")
         {
-            Parts = ["adapters/Connect/"],
+            Parts = ["adapters/Connect/", "controllers/Migrations/Connectors/"],
         },
         new("Mirrors", "Clusters", "ExternalClusters", "Users", "Topics", "Connect", "Connectors"),
         new("Backups", "Sources", "Clusters", "ExternalClusters", "Topics", "Karapace"),

@@ -55,7 +55,7 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
 
     public override ImmutableArray<ResourceType> WatchedTypes => [];
 
-    public override ImmutableArray<OperationType> Operations { get; } = [OffsetRequests.Instance];
+    public override ImmutableArray<OperationType> Operations { get; } = [OffsetRequests.Instance, ConnectorRestarts.Instance];
 
     public override ImmutableArray<string> AllowedAnnotations { get; } = [NodeAnnotations.RestartReason];
 
@@ -94,8 +94,11 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
     {
         var connect = ((KafkaConnector)resource).ConnectKey;
         object? views = observed.Connectors.GetValueOrDefault(connect);
-        if (views is not null && OffsetRequests.IsConcluded((KafkaConnector)resource, observed) is { } isConcluded)
-            views = (views, isConcluded);
+        if (views is not null)
+        {
+            var offsets = OffsetRequests.FindRecord((KafkaConnector)resource, observed);
+            views = (views, offsets?.IsFinal, ConnectorRestarts.IsHandled(resource, observed));
+        }
 
         // The ownership of a name is checked even without a view.
         return ServerPolicy.Of(connect, observed) is { HasOtherOwners: true } policy ? (policy, views) : views;
@@ -124,7 +127,7 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
         ParentOf(live) is { } parent && observed.Connectors.ContainsKey(parent);
 
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
-        ConnectorRisks.Between((KafkaConnector)previous, (KafkaConnector)desired);
+        ConnectorRisks.Between((KafkaConnector)previous, (KafkaConnector)desired, context.Observed);
 
     internal override IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) =>
         ConnectorRenames
@@ -148,13 +151,7 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
             : [];
 
     internal override object AssumeStatus(AssumedResource assumed) =>
-        new KafkaConnectorStatus
-        {
-            State = "RUNNING",
-            OffsetRequests = ((KafkaConnector)assumed.Value).Spec.Offsets is { } request
-                ? [new HandledOffsetRequest { Id = request.Id }]
-                : null,
-        };
+        new KafkaConnectorStatus { State = "RUNNING" };
 
     internal override IEnumerable<string> FindLiveFacts(Change change, Resource? previous) =>
         UncheckedChanges.SetsSpec(change, "class", "offsets")

@@ -33,7 +33,7 @@ internal static class ConnectorPlanning
         if (policy.IsReadOnly)
             return policy.Plan(difference, Observe(difference, connector, view));
 
-        var restartRequest = PendingRestartRequest(difference, connector);
+        var restartRequest = ConnectorRestarts.FindDue(difference.Desired, observed)?.Key.Request;
         var offsets = OffsetRequests.FindDue(connector, difference.Live, observed);
         ImmutableArray<Effect> effects = offsets is null
             ? [.. PlanEffects(difference, connector, view, restartRequest)]
@@ -149,20 +149,6 @@ internal static class ConnectorPlanning
             state == ConnectorState.Running ? [configure, setState, restart] : [setState, configure, restart];
         return effects.OfType<Effect>();
     }
-
-    /// <summary>
-    /// Returns the value of the restart annotation, from Git or set with kubectl. Returns null if there is none or a
-    /// worker has already handled it.
-    /// </summary>
-    public static string? PendingRestartRequest(ResourceDifference difference, KafkaConnector connector) =>
-        (
-            connector.Metadata.Annotations.GetValueOrDefault(NodeAnnotations.RestartReason)
-            ?? difference.Live?.Annotation(NodeAnnotations.RestartReason)
-        )
-            is { } restartRequest
-        && restartRequest != difference.Live?.Status.RestartedFor
-            ? restartRequest
-            : null;
 
     /// <summary>Returns whether the manifest was applied, so that every difference is drift.</summary>
     public static bool IsSettled(ResourceDifference difference) =>

@@ -12,7 +12,7 @@ internal static class ConnectorRisks
 {
     private const string OffsetChange = "the change of its offsets";
 
-    public static IEnumerable<Hazard> Between(KafkaConnector previous, KafkaConnector connector)
+    public static IEnumerable<Hazard> Between(KafkaConnector previous, KafkaConnector connector, ObservedState observed)
     {
         foreach (var hazard in RateState(previous.Spec.State, connector.Spec.State))
             yield return hazard;
@@ -20,7 +20,7 @@ internal static class ConnectorRisks
         if (
             connector.Spec.Offsets is { } request
             && request.Id != previous.Spec.Offsets?.Id
-            && previous.Status?.OffsetRequests?.Any(handled => handled.Id == request.Id) != true
+            && OffsetRequests.FindRecord(connector, observed) is not { IsFinal: true }
         )
             yield return new Hazard(RiskClass.SkippedRecords, OffsetChange);
 
@@ -46,7 +46,7 @@ internal static class ConnectorRisks
         if (connector.Spec.Offsets is null)
             return [];
 
-        var isContinued = OffsetRequests.IsConcluded(connector, observed) == false;
+        var isContinued = OffsetRequests.FindRecord(connector, observed) is { IsFinal: false };
         var cause = isContinued ? OffsetChange : "an offset request that a new resource does not apply";
         return [new Hazard(RiskClass.SkippedRecords, cause)];
     }

@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Connectors.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
@@ -40,7 +41,7 @@ public static class ConnectorStatus
     /// </summary>
     public static KafkaConnectorStatus Of(KubeObject live, Health health, DateTimeOffset now)
     {
-        var previous = OffsetRequests.PreviousStatus(ResourceJson.TryRead<KafkaConnector>(live.Json));
+        var previous = ResourceJson.TryRead<KafkaConnector>(live.Json)?.Status ?? new KafkaConnectorStatus();
         return previous with
         {
             ObservedGeneration = live.Generation,
@@ -49,18 +50,17 @@ public static class ConnectorStatus
         };
     }
 
-    /// <summary>
-    /// Returns the status of a connector that has the desired configuration in Kafka Connect. It does not record a
-    /// requested restart as done, because only the worker that applies the change knows that.
-    /// </summary>
+    /// <summary>Returns the status of a connector that has the desired configuration in Kafka Connect.</summary>
     /// <param name="restarts">The number of consecutive restarts after a failure.</param>
     /// <param name="willRestart">Whether a failed connector or task will be restarted automatically.</param>
+    /// <param name="offsets">The record of the request in <c>spec.offsets</c>; null for none.</param>
     public static KafkaConnectorStatus FromView(
         KubeObject live,
         ConnectorView view,
         int restarts,
         bool willRestart,
-        DateTimeOffset now
+        DateTimeOffset now,
+        KafkaOperation? offsets = null
     )
     {
         var health =
@@ -71,10 +71,11 @@ public static class ConnectorStatus
                         + "Kafka Connect reports the cause only in the log of its worker"
                 )
                 : HealthOf(Redact(live, view), willRestart);
-        if (health is Health.Ready && OffsetRequests.FindFailure(live) is { } failure)
+        if (health is Health.Ready && offsets?.Status is { Phase: OperationPhase.Canceled or OperationPhase.Unconfirmed } failure)
             health = new Health.Ready(
                 OffsetRequestFailed,
-                $"spec.offsets has failed ({failure}); check the offsets, and remove the request or give it a new id"
+                $"spec.offsets has failed ({failure.Phase}: {failure.Message}); check the offsets, and remove the "
+                    + "request or give it a new id"
             );
         return FromView(live, view, health, restarts, now);
     }
@@ -83,7 +84,7 @@ public static class ConnectorStatus
     /// Returns the status after a restart whose result is not known yet. If the connector fails again immediately, the
     /// failure gets a new transition time.
     /// </summary>
-    /// <inheritdoc cref="FromView(KubeObject, ConnectorView, int, bool, DateTimeOffset)"/>
+    /// <param name="restarts">The number of consecutive restarts after a failure.</param>
     public static KafkaConnectorStatus Restarted(
         KubeObject live,
         ConnectorView view,
@@ -141,8 +142,6 @@ public static class ConnectorStatus
             State = view.State,
             Tasks = Redact(live, view).Tasks,
             Restarts = restarts,
-            // Clear the value when the annotation is removed, so that the same value can request another restart.
-            RestartedFor = live.Annotation(NodeAnnotations.RestartReason) is null ? null : next.RestartedFor,
         };
     }
 
@@ -161,7 +160,7 @@ public static class ConnectorStatus
                 : new Health.Stalled(
                     ConnectorFailed,
                     $"{failure}; to restart the connector, set annotation {NodeAnnotations.RestartReason} "
-                        + "to a new value"
+                        + "to a value that it has not had"
                 ),
             _ when LacksTasks(view) => new Health.Progressing(
                 ReconcileProgress.TasksNotReady,

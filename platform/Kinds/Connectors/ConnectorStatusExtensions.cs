@@ -8,7 +8,5 @@ public static class ConnectorStatusExtensions
     extension(LiveStatus status)
     {
         public string? ConnectorState => status.Text("state");
-
-        public string? RestartedFor => status.Text("restartedFor");
     }
 }

@@ -117,10 +117,10 @@ public sealed record KafkaConnectorStatus : ResourceStatus
     [Description("Number of consecutive restarts after a failure.")]
     public int Restarts { get; init; }
 
-    [Description("Last handled value of the gitopskafka.io/restart-for annotation.")]
+    [Description("Only earlier releases wrote it. A worker converts it to a KafkaOperation, and removes it.")]
     public string? RestartedFor { get; init; }
 
-    [Description("The last 100 requests in spec.offsets that were handled, oldest first.")]
+    [Description("Only earlier releases wrote it. A worker converts it to KafkaOperations, and removes it.")]
     public IReadOnlyList<HandledOffsetRequest>? OffsetRequests { get; init; }
 
     [Description("True until an observed connector is adopted in the mode Manage. Such a connector is never deleted.")]

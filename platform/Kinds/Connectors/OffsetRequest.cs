@@ -40,7 +40,7 @@ public sealed record RequestedOffset
     public FreeFormObject? Offset { get; init; }
 }
 
-/// <summary>A request that will not be applied again. Immutable.</summary>
+/// <summary>A request that a status lists until its migration. The CRD must keep it that long. Immutable.</summary>
 public sealed record HandledOffsetRequest
 {
     [Description("The value of spec.offsets.id.")]

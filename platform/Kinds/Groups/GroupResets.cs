@@ -70,7 +70,7 @@ public sealed class GroupResets() : OperationType(Type)
 
         var isReused =
             FindRequest(group, observed) is { } request && request.FindRecord(observed) is { } record
-                ? request.Reuses(record)
+                ? record.HasResultOfOtherThan(request.Hash)
                 : !change.IsUnmanaged && HasOtherTarget(difference.Previous, reset);
         return isReused ? change with { Blocked = OperationRequest.DescribeReuse(reset.Id) } : change;
     }

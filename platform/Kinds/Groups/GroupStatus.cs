@@ -37,7 +37,7 @@ public static class GroupStatus
     )
     {
         // The planner cannot block an edit that arrives while the reset is running.
-        var isReused = finished is not null && GroupResets.RequestOf(group, finished.Spec.Server).Reuses(finished);
+        var isReused = finished?.HasResultOfOtherThan(GroupResets.RequestOf(group, finished.Spec.Server).Hash) == true;
         var reset = finished is null || isReused ? null : GroupResets.ResultOf(finished, Read(live)?.OffsetReset);
         Health health = reset?.State switch
         {

@@ -17,7 +17,7 @@ public sealed record KafkaMirrorStatus : ResourceStatus
     [Description("Number of consecutive restarts after a failure.")]
     public int Restarts { get; init; }
 
-    [Description("Last handled value of the gitopskafka.io/restart-for annotation.")]
+    [Description("Only earlier releases wrote it. A worker converts it to a KafkaOperation, and removes it.")]
     public string? RestartedFor { get; init; }
 
     [Description("The generated Secret with the connection settings of both clusters.")]

@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Mirrors.Rules;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
@@ -62,6 +63,8 @@ public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKin
 
     public override ImmutableArray<ResourceType> WatchedTypes => [];
 
+    public override ImmutableArray<OperationType> Operations { get; } = [ConnectorRestarts.Instance];
+
     public override ImmutableArray<string> AllowedAnnotations { get; } = [NodeAnnotations.RestartReason];
 
     /// <summary>Kafka Connect rejects the connectors until its workers mount the generated Secret.</summary>
@@ -78,7 +81,9 @@ public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKin
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
 
     public object? SelectView(Resource resource, ObservedState observed) =>
-        observed.ViewsOf<MirrorConnectorViews>().GetValueOrDefault(((KafkaMirror)resource).ConnectKey);
+        observed.ViewsOf<MirrorConnectorViews>().GetValueOrDefault(((KafkaMirror)resource).ConnectKey) is { } views
+            ? (views, ConnectorRestarts.IsHandled(resource, observed))
+            : null;
 
     public Hold? FindHold(Resource resource, Holds holds) =>
         ConnectorHolds.Find(MirrorConnectors.Unconfigured((KafkaMirror)resource), holds);

@@ -23,7 +23,7 @@ internal static class MirrorPlanning
         }
 
         var connectors = MirrorConnectors.Of(mirror, connection);
-        var restartRequest = ConnectorPlanning.PendingRestartRequest(difference, connectors[0]);
+        var restartRequest = ConnectorRestarts.FindDue(difference.Desired, observed)?.Key.Request;
         var effects = new List<Effect>();
         var external = ExternalDifferences.None;
         foreach (var connector in connectors)

@@ -4,7 +4,6 @@ using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
@@ -66,7 +65,6 @@ public static class MirrorStatus
                 }),
             ],
             Restarts = restarts,
-            RestartedFor = live.Annotation(NodeAnnotations.RestartReason) is null ? null : status.RestartedFor,
         };
     }
 

@@ -139,6 +139,25 @@ public sealed class MirrorRetentionTests
     private static string CaughtUpReason(GuardedPlatform platform) =>
         MirrorStatus.Read(platform.Find(Mirror)).Conditions.Single(condition => condition.Type == "CaughtUp").Reason;
 
+    [Fact]
+    public void Each_value_of_the_annotation_restarts_a_mirror_once() =>
+        Run(async platform =>
+        {
+            await platform.CommitAsync("servers.yaml", Servers);
+            await platform.CommitAsync(MirrorFile, MirrorOf("refunds"));
+
+            foreach (var value in (string[])["monday", "tuesday", "monday"])
+            {
+                await platform.AnnotateAsync(Mirror, value, "gitopskafka.io/restart-for");
+                await platform.WaitAsync();
+            }
+
+            var restarts = platform
+                .Platform.Events.OfType<PlatformEvent.ChangeApplied>()
+                .Where(applied => string.Join("; ", applied.Effects).Contains("restart the failed instance"));
+            Assert.Equal(2, restarts.Count());
+        });
+
     private static bool HasConnectors(GuardedPlatform platform) =>
         platform
             .Platform.Environment.Connects.Group(ResourceKey.Of("KafkaConnect", "streaming", "mover"))

@@ -5,9 +5,12 @@ using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Simulation.Connect;
+using GitOpsKafka.Simulation.Kubernetes;
 
 namespace GitOpsKafka.Tests.Simulation.ExternalServices;
 
@@ -22,6 +25,19 @@ public sealed class OffsetRequestTests : ServiceScenario
 
     private string Offsets =>
         string.Join(' ', Connect.Offsets[Import.Name].Select(entry => entry.Offset.GetProperty("row").GetRawText()));
+
+    private ObjectStore Store => Platform.Environment.Kubernetes.Store;
+
+    private List<KubeObject> Records => [.. Store.List(ResourceType.KafkaOperations, null).Items];
+
+    private string[] Results =>
+        [
+            .. Records
+                .Select(record => $"{record.At("spec")?.Text("request")} {record.Status.Text("phase")}")
+                .Order(StringComparer.Ordinal),
+        ];
+
+    private bool HasFailed => Connect.Connectors[Import.Name].Failure is not null;
 
     [Fact]
     public void Reset_happens_once_although_its_request_returns_and_the_resource_is_recreated() =>
@@ -47,13 +63,7 @@ public sealed class OffsetRequestTests : ServiceScenario
             await Platform.WaitAsync(minutes: 5);
 
             Assert.Equal("9", Offsets);
-            Assert.False(
-                (await Platform.FindAsync(Import))!
-                    .At("status", "offsetRequests")!
-                    .Value[0]
-                    .GetProperty("applied")
-                    .GetBoolean()
-            );
+            Assert.Equal(["first Succeeded"], Results);
             await AssertReasonAsync(Import, "Ready", "ConnectorReady");
             Assert.Empty(EventsOf<PlatformEvent.DriftDetected>(Import));
         });
@@ -75,23 +85,149 @@ public sealed class OffsetRequestTests : ServiceScenario
             await AssertReasonAsync(Import, "Ready", "ConnectorReady");
         });
 
-    /// <summary>The simulated API server does not apply this default of the CRD.</summary>
+    [Theory]
+    [InlineData(null)]
+    [InlineData("KafkaOperation")]
+    [InlineData("KafkaConnector")]
+    public void New_resource_skips_its_request_also_after_a_crash_and_an_edit(string? crashAfter) =>
+        Platform.Run(async () =>
+        {
+            await CommitAsync(Service(Legacy));
+            Advance(7);
+            var hasCrashed = CrashWorkerAfter(written => written.Key.Type.Kind == crashAfter);
+
+            await CommitConnectorAsync(Reset);
+            await Platform.WaitAsync(minutes: 6);
+            await CommitConnectorAsync($"config: {{table: orders}}, {Reset}");
+
+            Assert.Equal(("7", crashAfter is not null), (Offsets, hasCrashed()));
+            Assert.Equal(["first Skipped"], Results);
+            await AssertReasonAsync(Import, "Ready", "ConnectorReady");
+        });
+
     [Fact]
-    public void Resource_with_the_default_status_records_its_request_as_skipped()
-    {
-        const string Created = """
-            {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaConnector",
-             "metadata": {"name": "import", "namespace": "streaming", "generation": 1},
-             "spec": {"connectRef": {"name": "etl"}, "class": "a.Source",
-               "offsets": {"id": "first", "action": "reset"}},
-             "status": {"observedGeneration": -1}}
-            """;
-        var live = KubeObject.Of(ResourceKinds.Connectors, JsonNode.Parse(Created)!.AsObject());
+    public void Request_that_follows_the_creation_during_an_outage_is_not_skipped() =>
+        Platform.Run(async () =>
+        {
+            await CommitAsync(Service(Legacy));
+            Advance(7);
+            Connect.IsUnreachable = true;
+            await CommitConnectorAsync("");
+            Assert.NotNull(await Platform.FindAsync(Import));
 
-        var status = ConnectorStatus.Of(live, new Health.Progressing("Progressing", "new"), DateTimeOffset.UnixEpoch);
+            await CommitConnectorAsync(Reset);
+            Connect.IsUnreachable = false;
+            await Platform.WaitAsync(minutes: 10);
 
-        Assert.Equal([new HandledOffsetRequest { Id = "first", Applied = false }], status.OffsetRequests!);
-    }
+            Assert.Equal(("", "RUNNING"), (Offsets, Connect.Connectors[Import.Name].State));
+        });
+
+    [Fact]
+    public void Crash_after_the_result_resumes_the_connector_without_another_reset() =>
+        Platform.Run(async () =>
+        {
+            await CommitConnectorAsync("");
+            Advance(7);
+            var hasCrashed = CrashWorkerAfter(written =>
+            {
+                if (written.Status.Text("phase") != "Succeeded")
+                    return false;
+                Assert.Equal("", Offsets);
+                Advance(9);
+                return true;
+            });
+
+            await CommitConnectorAsync(Reset);
+            await Platform.WaitAsync(minutes: 6);
+
+            Assert.Equal(("9", "RUNNING", true), (Offsets, Connect.Connectors[Import.Name].State, hasCrashed()));
+            Assert.Contains(
+                "reset all offsets of connector import",
+                string.Join("; ", EventsOf<PlatformEvent.ChangeApplied>(Import).Last().Effects)
+            );
+        });
+
+    [Fact]
+    public void Result_outlasts_an_edit_of_the_address_of_Connect() =>
+        Platform.Run(async () =>
+        {
+            await CommitConnectorAsync("");
+            await CommitConnectorAsync(Reset);
+            Advance(9);
+
+            await CommitAsync(Service(Legacy).Replace("/api", "/v2"), Connector($"config: {{table: a}}, {Reset}"));
+            await Platform.WaitAsync(minutes: 5);
+
+            Assert.Equal(("9", "a"), (Offsets, Connect.Connectors[Import.Name].Config["table"]));
+            Assert.Equal(["first Succeeded"], Results);
+            await AssertReasonAsync(Import, "Ready", "ConnectorReady");
+        });
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("Waiting")]
+    [InlineData("Running")]
+    [InlineData("Succeeded")]
+    public void Each_value_of_the_annotation_restarts_once(string? crashAfter) =>
+        Platform.Run(async () =>
+        {
+            await CommitConnectorAsync("");
+            var hasCrashed = CrashWorkerAfter(written =>
+                written.Key.Type == ResourceType.KafkaOperations && written.Status.Text("phase") == crashAfter
+            );
+
+            Assert.True(await RestartsAsync("monday"));
+            Assert.False(await RestartsAsync("monday"));
+            Assert.True(await RestartsAsync("tuesday"));
+            Assert.False(await RestartsAsync("monday"));
+
+            Assert.Equal(crashAfter is not null, hasCrashed());
+            Assert.Equal(["monday Succeeded", "tuesday Succeeded"], Results);
+        });
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Requests_that_only_a_status_of_release_0_2_lists_do_not_run_again(bool crashes) =>
+        Platform.Run(async () =>
+        {
+            var api = Platform.Environment.Kubernetes;
+            await CommitConnectorAsync("");
+            await CommitConnectorAsync(Reset);
+            await RestartsAsync("monday");
+            Advance(9);
+            Connect.FailTask(Import.Name, "the database is down");
+            await Platform.WaitAsync(minutes: 1);
+
+            var live = (await Platform.FindAsync(Import))!;
+            var stored = live.Key.NewObject();
+            var status = stored["status"] = live.ToNode()["status"]!.DeepClone();
+            status["restartedFor"] = "monday";
+            status["offsetRequests"] = JsonNode.Parse(
+                """
+                [{"id": "created", "applied": false}, {"id": "canceled", "applied": false, "failure": "Canceled"},
+                 {"id": "older", "applied": true}, {"id": "first", "applied": true}]
+                """
+            );
+            foreach (var record in Records)
+                await api.DeleteAsync(record.Key, null, default);
+            var options = new ApplyOptions(MetadataKeys.StatusManager);
+            await api.ApplyStatusAsync(KubeObject.Of(live.Key.Type, stored), options, default);
+            var hasCrashed = CrashWorkerAfter(written => crashes && written.Key.Type == ResourceType.KafkaOperations);
+            Platform.KillWorker();
+            Platform.KillReconciler();
+            await Platform.WaitAsync(minutes: 6);
+            await CommitConnectorAsync("offsets: {id: older, action: reset}");
+            await Platform.WaitAsync(minutes: 3);
+
+            Assert.Equal(("9", true, crashes), (Offsets, HasFailed, hasCrashed()));
+            Assert.Equal(
+                ["canceled Unconfirmed", "created Skipped", "first Succeeded", "monday Succeeded", "older Succeeded"],
+                Results
+            );
+            live = (await Platform.FindAsync(Import))!;
+            Assert.Null(live.At("status", "offsetRequests") ?? live.At("status", "restartedFor"));
+        });
 
     [Theory]
     [InlineData("3")]
@@ -306,9 +442,33 @@ public sealed class OffsetRequestTests : ServiceScenario
             ),
         ];
 
-    private Task CommitConnectorAsync(string spec) =>
-        CommitAsync(
-            Service(Legacy),
-            Manifest(Import, $"connectRef: {{kind: {Legacy.Kind}, name: legacy}}, class: com.example.Source, {spec}")
-        );
+    /// <returns>Reports whether the first matching write has occurred.</returns>
+    private Func<bool> CrashWorkerAfter(Predicate<KubeObject> matches)
+    {
+        var hasCrashed = false;
+        Store.Subscribe(change =>
+        {
+            if (hasCrashed || !matches(change.Object))
+                return;
+            hasCrashed = true;
+            Platform.KillWorker();
+        });
+        return () => hasCrashed;
+    }
+
+    /// <summary>Fails a task, sets the annotation as kubectl would, and returns whether that task runs again.</summary>
+    private async Task<bool> RestartsAsync(string value)
+    {
+        Connect.FailTask(Import.Name, "the database is down");
+        var annotations = new JsonObject { [NodeAnnotations.RestartReason] = value };
+        var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
+        await Platform.Environment.Kubernetes.PatchAsync(ResourceKinds.ObjectOf(Import), patch, "kubectl", default);
+        await Platform.WaitAsync(minutes: 6);
+        return !HasFailed;
+    }
+
+    private Task CommitConnectorAsync(string spec) => CommitAsync(Service(Legacy), Connector(spec));
+
+    private static string Connector(string spec) =>
+        Manifest(Import, $"connectRef: {{kind: {Legacy.Kind}, name: legacy}}, class: com.example.Source, {spec}");
 }

@@ -37,7 +37,7 @@ public sealed class BasePlanCampaignTests(ITestOutputHelper output)
             ["[KT-08]", "blocked by PartitionsCannotDecrease", "risk of skipped records from partitions"]
         ),
         ("the current replication factor", ["[KT-12]", "risk of reduced availability"]),
-        ("the earlier offset requests", ["[CT-16]", "risk of skipped records"]),
+        ("the earlier offset requests", ["blocked by ResetIdReused", "risk of skipped records"]),
         ("an earlier reset had the same ID", ["risk of skipped records", "risk of reduced availability"]),
         ("the backup has stored anything", ["[KB-07]"]),
         ("the restore is complete", ["[KR-02]"]),

@@ -13,11 +13,6 @@ internal static class OffsetRequestCases
         Partition = FreeFormObject.Parse("""{"table": "orders"}"""),
     };
 
-    private static readonly KafkaConnector Handled = Request("first", OffsetAction.Reset) with
-    {
-        Status = new KafkaConnectorStatus { OffsetRequests = [new() { Id = "first", Applied = true }] },
-    };
-
     public static IEnumerable<RuleCase> All { get; } =
     [
         Denies(
@@ -25,12 +20,6 @@ internal static class OffsetRequestCases
             Create(Request("first", OffsetAction.Reset, Entry)),
             "spec.offsets.offsets: Forbidden: a reset deletes all offsets; remove the list, or set action: alter",
             Create(Request("first", OffsetAction.Alter, Entry))
-        ),
-        Denies(
-            "CT-16",
-            Update(Handled, Request("first", OffsetAction.Alter, Entry)),
-            "spec.offsets.id: Invalid value: \"first\": was already handled; choose a new ID",
-            Update(Handled, Request("second", OffsetAction.Alter, Entry))
         ),
     ];
 

@@ -35,6 +35,7 @@ public sealed class PublicInterfaceTests
         "reason ResetLedgerUnreadable",
         "reason RestartRequired",
         "reason UndeclaredAcls",
+        "rule CT-16",
         "rule PO-14",
     ];
 

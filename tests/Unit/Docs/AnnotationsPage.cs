@@ -75,8 +75,9 @@ internal static class AnnotationsPage
         ],
         [
             "gitopskafka.io/restart-for",
-            "Kafka pod, KafkaConnector",
-            "Requests one restart. The value is the reason. For a connector, each new value triggers one " + "restart.",
+            "Kafka pod, KafkaConnector, KafkaMirror",
+            "Requests one restart. The value is the reason. For a connector or a mirror, each value "
+                + "[runs once](../guides/operations.md#repeated-requests).",
         ],
         [
             "gitopskafka.io/rotate",

@@ -3,7 +3,7 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
 
-/// <summary>CT-15 and CT-16: the request in <c>spec.offsets</c>.</summary>
+/// <summary>CT-15: the request in <c>spec.offsets</c>.</summary>
 internal static class OffsetRequestRules
 {
     private static readonly FieldPath Path = FieldPath.Spec.Field("offsets");
@@ -16,13 +16,6 @@ internal static class OffsetRequestRules
             "An offset request lists offsets only if it alters them, and each partition once",
             "A reset deletes all offsets, even if the request lists only some.",
             CheckOffsets
-        ),
-        Rule.Transition<KafkaConnector>(
-            "CT-16",
-            Severity.Deny,
-            "A handled offset request changes only together with its ID",
-            "Each ID is applied once, so the new content would be silently ignored.",
-            CheckId
         ),
     ];
 
@@ -42,20 +35,5 @@ internal static class OffsetRequestRules
                     "an earlier entry has the same partition"
                 );
         }
-    }
-
-    private static IEnumerable<Finding> CheckId(KafkaConnector old, KafkaConnector connector, RuleInput input)
-    {
-        if (
-            (old.Spec.Offsets, connector.Spec.Offsets) is ({ } before, { } after)
-            && before.Id == after.Id
-            && old.Status?.OffsetRequests?.Any(handled => handled.Id == after.Id) == true
-            && (before.Action != after.Action || !(before.Offsets ?? []).SequenceEqual(after.Offsets ?? []))
-        )
-            yield return Finding.Invalid(
-                Path.Field("id"),
-                Print.Value(after.Id),
-                "was already handled; choose a new ID"
-            );
     }
 }

@@ -12,7 +12,7 @@
     - 'kubernetes/ConfigMap/\S+-baseline data\.baseline\.v1\.server: http\S+ → http://127\.0\.0\.1:'
 
 - reason: >-
-    The name of a record has a hash of the loopback address of Kafka Connect. The offsets and the result in the status
+    The name of a record has a hash of the loopback address of Kafka Connect. The offsets and the conditions
     of the connector are still compared.
   patterns:
     - 'kubernetes/KafkaOperation/\S+/connector-offsets-\w+: (exists → absent|absent → exists)'

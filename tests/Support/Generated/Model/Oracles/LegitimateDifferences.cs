@@ -57,7 +57,6 @@ internal static partial class LegitimateDifferences
                     text?.StartsWith("the next certificate to expire is ", StringComparison.Ordinal) == true
                 ),
         },
-        new("KafkaConnector", @"status\.offsetRequests.*", "It lists the requests that the resource has seen."),
         new("KafkaMirror", @"status\.connection\.copiesTopicDefaults", MirrorKeepsDefaults) { When = HadOtherDefaults },
         new("connector", @"config\.(use\.defaults\.from|config\.properties\.exclude)", MirrorKeepsDefaults)
         {
@@ -221,11 +220,6 @@ internal static partial class LegitimateDifferences
             "SchemaRegistry|ExternalSchemaRegistry",
             @"status\.highestIds\b.*",
             "It copies those IDs, and outlives them."
-        ),
-        new(
-            "SchemaRegistry|ExternalSchemaRegistry",
-            @"status\.acceptedIdLosses\b.*",
-            "It lists the acceptances that the resource has seen."
         ),
         new("ConfigMap", ".*", "Baselines, ledgers and the canary's results record the past.")
         {

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning.KafkaResources;
@@ -110,16 +111,25 @@ public sealed class ConnectorPlanningTests
     [Fact]
     public void Plan_restarts_once_for_each_annotation_value()
     {
-        World WithRestartRequest(string restartedFor) =>
-            WithLiveConnector(json =>
-                {
-                    json["metadata"]!["annotations"]!["gitopskafka.io/restart-for"] = "the disk is back";
-                    json["status"]!["restartedFor"] = restartedFor;
-                })
-                .HasConnectors(View(World.Connector()));
+        var desired = World.Connector();
+        var world = WithLiveConnector(json =>
+                json["metadata"]!["annotations"]!["gitopskafka.io/restart-for"] = "the disk is back"
+            )
+            .HasConnectors(View(desired));
 
-        Assert.Equal(["restart the failed instance and tasks of connector letters"], Effects(WithRestartRequest("")));
-        Assert.True(WithRestartRequest("the disk is back").Plan().IsEmpty);
+        Change? PlanAfter(string handled)
+        {
+            var request = ConnectorRestarts.RequestOf(desired.Key, World.Connect().Key, handled);
+            var record = new KafkaOperation
+            {
+                Spec = request.ToSpec(desired.Key),
+                Status = new() { Phase = OperationPhase.Succeeded },
+            };
+            return Planner.PlanOne(desired, World.Commit, world.Observed.With(record.ToObject()));
+        }
+
+        Assert.IsType<ConnectorEffect.RestartConnector>(Assert.Single(PlanAfter("another reason")!.Effects));
+        Assert.Null(PlanAfter("the disk is back"));
     }
 
     private static World WithLiveConnector(Action<JsonObject>? edit = null) =>

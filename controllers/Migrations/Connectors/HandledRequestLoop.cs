@@ -1,0 +1,134 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Operations;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Migrations.Connectors;
+
+/// <summary>
+/// Converts the handled requests that 0.2.0 listed in the status of a connector or a mirror to records, and then removes
+/// them from that status. An existing record stays as it is.
+/// </summary>
+internal sealed class HandledRequestLoop(IKubernetesApi kubernetes, OperationStore store, StatusWriter status)
+    : ControlLoop
+{
+    private const string Offsets = "offsetRequests";
+    private const string Restart = "restartedFor";
+
+    private static readonly TimeSpan ConnectCheckInterval = TimeSpan.FromSeconds(30);
+
+    public override LoopSettings Settings { get; } =
+        new(
+            "migrate",
+            [
+                .. ResourceKinds
+                    .All.Where(kind => kind.Operations.Contains(ConnectorRestarts.Instance))
+                    .Select(kind => kind.Type),
+            ]
+        )
+        {
+            IsSequential = true,
+        };
+
+    public override bool Selects(KubeObject live, ObservedState observed) =>
+        (live.At("status", Offsets) ?? live.At("status", Restart)) is not null;
+
+    /// <summary>Returns the result that this migration stores for a request, because a change can come first.</summary>
+    /// <returns>Null if the status does not list the request.</returns>
+    public static KafkaOperationStatus? FindResult(OperationRequest request, KubeObject? live)
+    {
+        var succeeded = new KafkaOperationStatus { Phase = OperationPhase.Succeeded };
+        if (request.Key.Type == ConnectorRestarts.Type)
+            return live?.Status.Text(Restart) == request.Key.Request ? succeeded : null;
+
+        return ReadOffsets(live).Find(handled => handled.Id == request.Key.Request) switch
+        {
+            null => null,
+            { Applied: true } => succeeded,
+            { Failure: { } failure } => new() { Phase = OperationPhase.Unconfirmed, Message = failure },
+            _ => OffsetRequests.Skipped,
+        };
+    }
+
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        var live = item.Live;
+        if (ListRequests(live, item.Observed) is not { } requests)
+            return LoopResult.After(ConnectCheckInterval);
+
+        try
+        {
+            foreach (var request in requests)
+            {
+                var record = new KafkaOperation { Spec = SpecOf(request, live), Status = FindResult(request, live)! };
+                if (await kubernetes.GetAsync(record.Key, cancellationToken) is null)
+                    await new TrackedOperation(store, record).SaveAsync(record.Status, cancellationToken);
+            }
+
+            await status.WriteOrConflictAsync(live, WithoutRequests(live), cancellationToken);
+            return LoopResult.Done;
+        }
+        catch (KubernetesApiException outdated) when (outdated.IsConflict)
+        {
+            return LoopResult.Retry;
+        }
+    }
+
+    private static List<HandledOffsetRequest> ReadOffsets(KubeObject? live) =>
+        live?.At("status", Offsets)?.Deserialize<List<HandledOffsetRequest>>(ResourceJson.Options) ?? [];
+
+    /// <returns>Null while the Connect cluster is missing, whose identity and namespace the records need.</returns>
+    private static List<OperationRequest>? ListRequests(KubeObject live, ObservedState observed)
+    {
+        var connect = Dependencies.Of(live);
+        if (observed.Find(ResourceKinds.ObjectOf(connect)) is null)
+            return null;
+
+        List<OperationRequest> requests = [];
+        if (live.Status.Text(Restart) is { } value)
+            requests.Add(ConnectorRestarts.RequestOf(ResourceKinds.ResourceOf(live.Key), connect, value));
+        foreach (var id in ReadOffsets(live).Select(handled => handled.Id))
+        {
+            if (ResourceJson.TryRead<KafkaConnector>(live.Json) is not { } connector)
+                return null;
+
+            // The parameters are known only while the spec has the request.
+            var isCurrent = connector.Spec.Offsets?.Id == id;
+            var requester = isCurrent ? connector : connector with { Spec = connector.Spec with { Offsets = new() { Id = id } } };
+            if (OffsetRequests.RequestOf(requester, observed) is not { } request)
+                return null;
+
+            var description = $"change the offsets of connector {connector.ConnectorName} ({id})";
+            requests.Add(isCurrent ? request : request with { Hash = "", Description = description });
+        }
+
+        return requests;
+    }
+
+    private static KafkaOperationSpec SpecOf(OperationRequest request, KubeObject live) =>
+        request.ToSpec(ResourceKinds.ResourceOf(live.Key)) with
+        {
+            Cause = "automatic",
+            RequestedBy = "the migration of a status",
+        };
+
+    /// <summary>The conditions of a block and of a rejection have their own writers.</summary>
+    private static JsonObject WithoutRequests(KubeObject live)
+    {
+        var json = live.ToNode()["status"]!.AsObject();
+        json.Remove(Offsets);
+        json.Remove(Restart);
+        json["conditions"]
+            ?.AsArray()
+            .RemoveAll(condition => $"{condition!["type"]}" is ReportedBlock.ConditionType or ApplyRejection.ConditionType);
+        return json;
+    }
+}
