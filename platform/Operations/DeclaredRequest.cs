@@ -11,12 +11,13 @@ public sealed record DeclaredRequest(ResourceKey Parent, string Target, string I
 {
     /// <summary>The kinds whose manifests can have a request.</summary>
     public static IEnumerable<KindDefinition> Kinds =>
-        ResourceKinds.All.Where(kind => kind.Operations.Any(type => type.IsDeclared));
+        ResourceKinds.All.Where(kind => kind.Operations.OfType<IDeclaredOperation>().Any());
 
     /// <returns>Null if the resource has no request.</returns>
     public static DeclaredRequest? In(DesiredResource desired) =>
         ResourceKinds
             .Get(desired.Key.Kind)
-            .Operations.Select(type => type.RequestIn(desired.Value))
+            .Operations.OfType<IDeclaredOperation>()
+            .Select(type => type.RequestIn(desired.Value))
             .FirstOrDefault(request => request is not null);
 }

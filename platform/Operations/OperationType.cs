@@ -11,8 +11,8 @@ namespace GitOpsKafka.Platform.Operations;
 /// its wait, its approval and its result. Pure. See decision 0079.
 /// </summary>
 /// <remarks>
-/// If a manifest makes the request, override <see cref="RequestIn"/> and <see cref="IsRequested"/>. If the live objects
-/// show the request and its progress, override <see cref="FindDue"/> and <see cref="Conclude"/>.
+/// If a manifest makes the request, implement <see cref="IDeclaredOperation"/> and override <see cref="IsRequested"/>. If
+/// the live objects show the request and its progress, override <see cref="FindDue"/> and <see cref="Conclude"/>.
 /// </remarks>
 /// <param name="name">The value of <see cref="OperationKey.Type"/>. It is stored, so it must not change.</param>
 public class OperationType(string name)
@@ -21,9 +21,6 @@ public class OperationType(string name)
 
     /// <summary>Whether a person can cancel the operation. Otherwise see <see cref="WayOut"/>.</summary>
     public bool IsCancelable { get; init; }
-
-    /// <summary>Whether a manifest makes the request. The reconciler then searches that kind with <see cref="RequestIn"/>.</summary>
-    public bool IsDeclared { get; init; }
 
     /// <summary>
     /// Whether an interrupted operation sends its write again, because the server has no evidence of it. A running
@@ -48,9 +45,6 @@ public class OperationType(string name)
             .Append(ApprovalOperation.Instance)
             .Append(DelayedDeletionOperation.Instance)
             .FirstOrDefault(type => type.Name == record.Spec.Type);
-
-    /// <summary>Returns the request that a manifest can keep, and that must not run again; null if it has none.</summary>
-    public virtual DeclaredRequest? RequestIn(Resource resource) => null;
 
     /// <summary>Returns whether a change of the live resource would still advance such a request.</summary>
     public virtual bool IsRequested(KafkaOperation record, KubeObject live) => false;

@@ -9,23 +9,17 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
 /// <summary>Relates the request in <c>spec.offsets</c> to its <see cref="KafkaOperation"/>. Pure.</summary>
-public sealed class OffsetRequests() : OperationType(Type)
+public sealed class OffsetRequests() : OperationType(Type), IDeclaredOperation
 {
     public const string Type = "connector-offsets";
 
-    public static OffsetRequests Instance { get; } =
-        new()
-        {
-            IsDeclared = true,
-            IsCancelable = true,
-            RepeatsWrite = true,
-        };
+    public static OffsetRequests Instance { get; } = new() { IsCancelable = true, RepeatsWrite = true };
 
     /// <summary>The result of a request that <see cref="IsSkipped"/>.</summary>
     public static KafkaOperationStatus Skipped { get; } =
         new() { Phase = OperationPhase.Skipped, Message = "the resource was created with it" };
 
-    public override DeclaredRequest? RequestIn(Resource resource) =>
+    public DeclaredRequest? RequestIn(Resource resource) =>
         resource is KafkaConnector { Spec.Offsets: { } request } connector
             ? new(connector.ConnectKey, connector.ConnectorName, request.Id)
             : null;

@@ -7,13 +7,13 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Kinds.Groups;
 
 /// <summary>Relates the offset reset of a KafkaGroup to its <see cref="KafkaOperation"/>. Pure.</summary>
-public sealed class GroupResets() : OperationType(Type)
+public sealed class GroupResets() : OperationType(Type), IDeclaredOperation
 {
     public const string Type = "group-reset";
 
-    public static GroupResets Instance { get; } = new() { IsDeclared = true, IsCancelable = true };
+    public static GroupResets Instance { get; } = new() { IsCancelable = true };
 
-    public override DeclaredRequest? RequestIn(Resource resource) =>
+    public DeclaredRequest? RequestIn(Resource resource) =>
         resource is KafkaGroup { Spec.OffsetReset: { } reset } group
             ? new(group.ClusterKey, group.GroupId, reset.Id)
             : null;
