@@ -63,7 +63,9 @@ internal sealed class OffsetChanger(
         if (
             !OffsetRequests.IsSkipped(offsets, live)
             || OffsetRequests.RequestOf(connector, observed) is not { } request
-            || observed.Objects.GetValueOrDefault(ResourceType.KafkaOperations, []).ContainsKey(request.Key.Under(request.Parent))
+            || observed
+                .Objects.GetValueOrDefault(ResourceType.KafkaOperations, [])
+                .ContainsKey(request.Key.Under(request.Parent))
             || OffsetRequests.FindRecord(connector, observed) is not null
             || ServerPolicy.Of(connector.ConnectKey, observed).IsReadOnly
         )

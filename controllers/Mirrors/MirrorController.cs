@@ -104,8 +104,7 @@ internal sealed class MirrorController(
             return ConnectorWriter.WaitUntilApplied(mirror.ConnectKey);
         await status.WriteAsync(
             run.Resource,
-            latest =>
-                MirrorStatus.Read(latest).WithConnectors(latest, views, 0, isRestarted: false, status.Now),
+            latest => MirrorStatus.Read(latest).WithConnectors(latest, views, 0, isRestarted: false, status.Now),
             cancellationToken
         );
         return run.Complete(observed);

@@ -162,7 +162,9 @@ internal sealed class OperationTracker(
     )
     {
         var key = request.Key.Under(request.Parent);
-        var doubt = request is { IsRemembered: true, IsHarmless: false } ? await FindDoubtAsync(run, request, cancellationToken) : null;
+        var doubt = request is { IsRemembered: true, IsHarmless: false }
+            ? await FindDoubtAsync(run, request, cancellationToken)
+            : null;
         try
         {
             if (await kubernetes.GetAsync(key, cancellationToken) is not { } live)

@@ -55,7 +55,10 @@ public sealed record ObservedState(
     public ObservedState With(KubeObject live) =>
         this with
         {
-            Objects = Objects.SetItem(live.Key.Type, Objects.GetValueOrDefault(live.Key.Type, []).SetItem(live.Key, live)),
+            Objects = Objects.SetItem(
+                live.Key.Type,
+                Objects.GetValueOrDefault(live.Key.Type, []).SetItem(live.Key, live)
+            ),
         };
 
     /// <summary>Also returns null if the type was not observed, as in a view that only displays pods.</summary>

@@ -102,7 +102,12 @@ internal sealed class HandledRequestLoop(IKubernetesApi kubernetes, OperationSto
 
             // The parameters are known only while the spec has the request.
             var isCurrent = connector.Spec.Offsets?.Id == id;
-            var requester = isCurrent ? connector : connector with { Spec = connector.Spec with { Offsets = new() { Id = id } } };
+            var requester = isCurrent
+                ? connector
+                : connector with
+                {
+                    Spec = connector.Spec with { Offsets = new() { Id = id } },
+                };
             if (OffsetRequests.RequestOf(requester, observed) is not { } request)
                 return null;
 
@@ -128,7 +133,9 @@ internal sealed class HandledRequestLoop(IKubernetesApi kubernetes, OperationSto
         json.Remove(Restart);
         json["conditions"]
             ?.AsArray()
-            .RemoveAll(condition => $"{condition!["type"]}" is ReportedBlock.ConditionType or ApplyRejection.ConditionType);
+            .RemoveAll(condition =>
+                $"{condition!["type"]}" is ReportedBlock.ConditionType or ApplyRejection.ConditionType
+            );
         return json;
     }
 }

@@ -55,7 +55,8 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
 
     public override ImmutableArray<ResourceType> WatchedTypes => [];
 
-    public override ImmutableArray<OperationType> Operations { get; } = [OffsetRequests.Instance, ConnectorRestarts.Instance];
+    public override ImmutableArray<OperationType> Operations { get; } =
+    [OffsetRequests.Instance, ConnectorRestarts.Instance];
 
     public override ImmutableArray<string> AllowedAnnotations { get; } = [NodeAnnotations.RestartReason];
 
@@ -150,8 +151,7 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
             ? ConnectorRisks.Of(configure, (KafkaConnector)resource, context.Observed)
             : [];
 
-    internal override object AssumeStatus(AssumedResource assumed) =>
-        new KafkaConnectorStatus { State = "RUNNING" };
+    internal override object AssumeStatus(AssumedResource assumed) => new KafkaConnectorStatus { State = "RUNNING" };
 
     internal override IEnumerable<string> FindLiveFacts(Change change, Resource? previous) =>
         UncheckedChanges.SetsSpec(change, "class", "offsets")

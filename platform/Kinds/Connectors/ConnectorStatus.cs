@@ -71,7 +71,10 @@ public static class ConnectorStatus
                         + "Kafka Connect reports the cause only in the log of its worker"
                 )
                 : HealthOf(Redact(live, view), willRestart);
-        if (health is Health.Ready && offsets?.Status is { Phase: OperationPhase.Canceled or OperationPhase.Unconfirmed } failure)
+        if (
+            health is Health.Ready
+            && offsets?.Status is { Phase: OperationPhase.Canceled or OperationPhase.Unconfirmed } failure
+        )
             health = new Health.Ready(
                 OffsetRequestFailed,
                 $"spec.offsets has failed ({failure.Phase}: {failure.Message}); check the offsets, and remove the "
