@@ -327,7 +327,7 @@ spec:
                 type: integer
                 format: int64
               offsetRequests:
-                description: The last 100 requests in spec.offsets that were handled, oldest first.
+                description: Only earlier releases wrote it. A worker converts it to KafkaOperations, and removes it.
                 type: array
                 items:
                   type: object
@@ -363,7 +363,7 @@ spec:
                     type: string
                     format: date-time
               restartedFor:
-                description: Last handled value of the gitopskafka.io/restart-for annotation.
+                description: Only earlier releases wrote it. A worker converts it to a KafkaOperation, and removes it.
                 type: string
               restarts:
                 description: Number of consecutive restarts after a failure.

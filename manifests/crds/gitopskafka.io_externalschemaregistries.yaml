@@ -347,7 +347,7 @@ spec:
                 description: An opaque record of the version that has passed the worker's checks of rules and policies.
                 type: string
               acceptedIdLosses:
-                description: The last 100 approvals of a loss of schema IDs, oldest first. None of them accepts another loss.
+                description: The last approval of a loss of schema IDs. The IDs that were recorded before it no longer count.
                 type: array
                 items:
                   type: string

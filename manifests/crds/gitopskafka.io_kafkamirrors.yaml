@@ -511,7 +511,7 @@ spec:
                     type: string
                     format: date-time
               restartedFor:
-                description: Last handled value of the gitopskafka.io/restart-for annotation.
+                description: Only earlier releases wrote it. A worker converts it to a KafkaOperation, and removes it.
                 type: string
               restarts:
                 description: Number of consecutive restarts after a failure.

@@ -146,6 +146,7 @@ spec:
                 - Expired
                 - Canceled
                 - Withdrawn
+                - Skipped
               reason:
                 description: What the operation waits for, as one word.
                 type: string
