@@ -11,6 +11,7 @@ using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.ExternalServices;
 using GitOpsKafka.Controllers.Karapace;
+using GitOpsKafka.Controllers.Migrations.Connectors;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
@@ -26,11 +27,11 @@ using GitOpsKafka.Reconciler.Sources;
 using GitOpsKafka.Tests.Support.Faults;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Worker;
+using Loop = System.Func<System.Threading.CancellationToken, System.Threading.Tasks.Task>;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Loop = System.Func<System.Threading.CancellationToken, System.Threading.Tasks.Task>;
 
 namespace GitOpsKafka.Tests.Support.Histories;
 
@@ -198,6 +199,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
                 typeof(RegistryScanLoop),
                 typeof(ConnectScanLoop),
                 typeof(OperationLoop),
+                typeof(HandledRequestLoop),
                 typeof(RejectionRetryLoop)
             );
         }
