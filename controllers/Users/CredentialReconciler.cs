@@ -379,10 +379,9 @@ internal sealed class CredentialReconciler(
         var version = existing?.ResourceVersion ?? Preconditions.CreateOnlyVersion;
         var otherOwners = UserSecrets.OwnersOf(existing).Where(owner => owner.Name != user.Metadata.Name).ToList();
         var secret = UserSecrets.Render(user, live.Uid, credential, access, rotation, version, otherOwners);
-        secret = ListenerRevisions.AddTo(secret, existing, access);
         if (!ObjectDiff.Between(secret, existing, MetadataKeys.FieldManager).IsEmpty)
             await kubernetes.ApplyAsync(secret, ObjectWriter.Options, cancellationToken);
-        return CredentialInfo.Of(user, credential, rotation) with { ListenerRevisions = ListenerRevisions.Of(secret) };
+        return CredentialInfo.Of(user, credential, access, rotation);
     }
 
     /// <param name="Stored">The state of the Secret; null if it has no credential of the user's type.</param>

@@ -134,9 +134,6 @@ public static class MetadataKeys
     /// <summary>The annotation on a user's Secret with the revision of its newest password.</summary>
     public const string PasswordRevision = Prefix + "password-revision";
 
-    /// <summary>The annotation on a user's Secret that counts the changes of each listener's address.</summary>
-    public const string ListenerRevisions = Prefix + "listener-revisions";
-
     /// <summary>
     /// The annotation that requests the rotation of a CA, on a KafkaCluster or on the Secret of the webhook's CA.
     /// </summary>

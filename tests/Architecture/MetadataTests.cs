@@ -33,7 +33,7 @@ public sealed partial class MetadataTests
         .. Keys("quotas scaling security"),
         // They change in the same write as the credential, the CA or the owner of a Secret.
         .. Keys("ca-generation ca-rotated-for ca-trusted-since"),
-        .. Keys("listener-revisions password-revision previous-user-name retained-for rotated-at"),
+        .. Keys("password-revision previous-user-name retained-for rotated-at"),
         // The pod reads them.
         .. Keys("advertised rack"),
         // They say what one pod runs with, and end with that pod.

@@ -27,16 +27,14 @@ internal sealed class RotationSecretWriter(
     {
         var version = _live?.ResourceVersion ?? Preconditions.CreateOnlyVersion;
         var secret = RotationSecrets.Render(user, uid, state, access, version);
-        secret = ListenerRevisions.AddTo(secret, _live, access);
         if (!ObjectDiff.Between(secret, _live, MetadataKeys.FieldManager).IsEmpty)
             _live = await kubernetes.ApplyAsync(secret, ObjectWriter.Options, cancellationToken);
     }
 
     /// <summary>Returns what the status reports about a saved state.</summary>
     public CredentialInfo Describe(RotationState state, DateTimeOffset now) =>
-        CredentialInfo.Of(user, state.Credential, state.Request) with
+        CredentialInfo.Of(user, state.Credential, access, state.Request) with
         {
             Names = state.ToStatus(user, now),
-            ListenerRevisions = ListenerRevisions.Of(_live),
         };
 }

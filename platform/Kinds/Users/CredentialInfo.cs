@@ -21,12 +21,24 @@ public sealed record CredentialInfo(string Secret, DateTimeOffset? Expiry, DateT
     /// <summary>Whether the change has written the password of a user without graceful rotation to Kafka.</summary>
     public bool WasSetInKafka { get; init; }
 
-    /// <summary>How often each listener in the Secret has changed; null if none has.</summary>
-    public string? ListenerRevisions { get; init; }
+    /// <summary>The listeners in the Secret; null if it has none.</summary>
+    public IReadOnlyList<SecretEndpoint>? Endpoints { get; init; }
 
-    public static CredentialInfo Of(KafkaUser user, UserCredential credential, string? rotation)
+    /// <param name="access">What the Secret was rendered from.</param>
+    public static CredentialInfo Of(KafkaUser user, UserCredential credential, ClientAccess access, string? rotation)
     {
         var issued = (credential as UserCredential.WithCertificate)?.Issued;
+        List<SecretEndpoint> endpoints =
+        [
+            .. from listener in access.Listeners
+            where listener.Type == user.Spec.Authentication?.Type
+            select new SecretEndpoint
+            {
+                Listener = listener.Name,
+                BootstrapServers = listener.Bootstrap,
+                SecurityProtocol = listener.Protocol,
+            },
+        ];
         return new CredentialInfo(
             UserSecrets.KeyOf(user).Name,
             issued?.Certificate.NotAfter,
@@ -35,6 +47,7 @@ public sealed record CredentialInfo(string Secret, DateTimeOffset? Expiry, DateT
         )
         {
             PasswordRevision = (credential as UserCredential.WithPassword)?.Revision,
+            Endpoints = endpoints.Count == 0 ? null : endpoints,
         };
     }
 }

@@ -102,8 +102,8 @@ public sealed record KafkaUserStatus : ResourceStatus
     [Description("Counts the replacements of the password, and returns to 1 after 128.")]
     public int? PasswordRevision { get; init; }
 
-    [Description("Counts the changes of the address or protocol of each listener in the Secret, such as scram=1.")]
-    public string? ListenerRevisions { get; init; }
+    [Description("The listeners for which the Secret has client properties.")]
+    public IReadOnlyList<SecretEndpoint>? Endpoints { get; init; }
 
     [Description("Names and grace period of the credentials. Set only with spec.authentication.rotation.")]
     public CredentialsStatus? Credentials { get; init; }

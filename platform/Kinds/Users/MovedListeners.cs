@@ -1,31 +1,29 @@
+using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
 
 /// <summary>
-/// Predicts the <see cref="ListenerRevisions"/> of a user from its cluster, because a plan reads no Secrets. Pure.
+/// Predicts each <see cref="SecretEndpoint"/> of a user from its cluster, because a plan reads no Secrets. Pure.
 /// </summary>
 internal static class MovedListeners
 {
-    /// <summary>Returns the user with the counts that it has after the spec of its cluster has changed.</summary>
-    public static KubeObject CountIn(KubeObject live, ObservedState before, ObservedState after)
+    /// <summary>Returns the user with the endpoints that it has after the spec of its cluster has changed.</summary>
+    public static KubeObject AddTo(KubeObject live, ObservedState before, ObservedState after)
     {
         if (LiveRelatedResources.Read(live) is not KafkaUser { Status: { } status } user)
             return live;
-        var previous = ListenersOf(user, before)
-            .ToLookup(listener => listener.Spec.Name, listener => EndpointOf(listener, before));
-        var entries =
-            from listener in ListenersOf(user, after)
-            let name = listener.Spec.Name
-            let moves = previous[name].Count(endpoint => endpoint != EndpointOf(listener, after))
-            where moves > 0
-            select $"{name}={ListenerRevisions.CountOf(status.ListenerRevisions, name) + moves}";
-        var known = status.ListenerRevisions?.Split(' ') ?? [];
+        var previous = ListenersOf(user, before).Select(listener => EndpointOf(listener, before));
+        var endpoints = ListenersOf(user, after)
+            .Select(listener => EndpointOf(listener, after))
+            .Except(previous)
+            .UnionBy(status.Endpoints ?? [], endpoint => endpoint.Listener);
         var json = live.ToNode();
-        json["status"]!["listenerRevisions"] = string.Join(' ', entries.UnionBy(known, entry => entry.Split('=')[0]));
+        json["status"]!["endpoints"] = JsonSerializer.SerializeToNode(endpoints, ResourceJson.Options);
         return KubeObject.Of(live.Key.Type, json);
     }
 
@@ -37,11 +35,19 @@ internal static class MovedListeners
             )
             : [];
 
+    private static SecretEndpoint EndpointOf(ListenerView listener, ObservedState observed) =>
+        new()
+        {
+            Listener = listener.Spec.Name,
+            BootstrapServers = listener.IsExternal
+                ? ExternalAddressOf(listener, observed)
+                : $"{listener.Identity.BootstrapHost}:{listener.Spec.Port}",
+            SecurityProtocol = listener.Protocol,
+        };
+
     /// <summary>The type of the listener stands for a host that Kubernetes assigns and that is unknown here.</summary>
-    private static string EndpointOf(ListenerView listener, ObservedState observed)
+    private static string? ExternalAddressOf(ListenerView listener, ObservedState observed)
     {
-        if (!listener.IsExternal)
-            return $"{listener.Protocol} {listener.Spec.Port}";
         var declared = listener.Bootstrap;
         var nodePort = listener.Spec.Type == ListenerType.NodePort ? declared.NodePort : null;
         var host = declared.Host ?? declared.LoadBalancerIP ?? ExternalAddress.HostOf(declared, null, observed);
@@ -50,6 +56,6 @@ internal static class MovedListeners
             Host = host ?? $"{listener.Spec.Type}",
             AdvertisedPort = declared.AdvertisedPort ?? nodePort,
         };
-        return $"{listener.Protocol} {ExternalAddress.Of(endpoint, null, observed)}";
+        return ExternalAddress.Of(endpoint, null, observed);
     }
 }

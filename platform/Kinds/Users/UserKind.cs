@@ -187,7 +187,7 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
     }
 
     internal override KubeObject PredictStatus(KubeObject live, ObservedState before, ObservedState after) =>
-        MovedListeners.CountIn(live, before, after);
+        MovedListeners.AddTo(live, before, after);
 
     internal override IEnumerable<string> FindLiveFacts(Change change, Resource? previous) =>
         (change.Desired?.Value ?? previous) is KafkaUser user && ServerPolicy.ForKindOf(user.ClusterKey).HasOtherOwners

@@ -39,7 +39,7 @@ public static class UserStatus
             Secret = credential?.Secret,
             CertificateExpiry = credential?.Expiry,
             Rotation = credential?.Rotation,
-            ListenerRevisions = credential?.ListenerRevisions,
+            Endpoints = credential?.Endpoints,
             // The names of a deleted Secret still have access in Kafka.
             Credentials =
                 credential is null && live.At("spec", "authentication") is not null

@@ -168,7 +168,6 @@ internal static class AnnotationsPage
         ],
         ["gitopskafka.io/rotated-at", "Secret of a KafkaUser", "The start of that grace period."],
         ["gitopskafka.io/password-revision", "Secret of a KafkaUser", "The revision of its newest password."],
-        ["gitopskafka.io/listener-revisions", "Secret of a KafkaUser", "How often each listener has changed."],
         ["gitopskafka.io/ca-rotated-for", "Secret with a CA key", "The last rotation request that was handled."],
         [
             "gitopskafka.io/ca-trusted-since",

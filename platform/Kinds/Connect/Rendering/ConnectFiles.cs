@@ -1,7 +1,5 @@
-using System.Globalization;
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Rules;
@@ -62,12 +60,24 @@ internal static class ConnectFiles
             && active != status.UserName
         )
             files["userName"] = active;
-        // The port in the cluster's spec would restart the workers before their Secret has it.
-        var listener = ConnectClientConfig.FindListener(identity.Dependencies)?.Spec.Name;
-        var changes = ListenerRevisions.CountOf(identity.Dependencies.User?.Status?.ListenerRevisions, listener);
-        if (changes > 0)
-            files["listener"] = changes.ToString(CultureInfo.InvariantCulture);
+        if (FindEndpoint(identity.Dependencies) is { } endpoint)
+            files["listener"] = endpoint;
         return CanonicalJson.Hash(JsonSerializer.SerializeToElement(files))[..16];
+    }
+
+    /// <summary>
+    /// Returns the protocol and the address in the user's Secret. The port in the cluster's spec would restart the
+    /// workers before that Secret has it, so the cluster counts only while the user reports no address.
+    /// </summary>
+    private static string? FindEndpoint(ConnectDependencies dependencies)
+    {
+        if (dependencies.User is not { } user || ConnectClientConfig.FindListener(dependencies) is not { } listener)
+            return null;
+        var name = listener.Spec.Name;
+        if (user.Status?.Endpoints?.FirstOrDefault(endpoint => endpoint.Listener == name) is { } reported)
+            return $"{reported.SecurityProtocol} {reported.BootstrapServers}";
+        var published = dependencies.Cluster?.Status?.Listeners.FirstOrDefault(status => status.Name == name);
+        return published?.BootstrapServers is { } address ? $"{listener.Protocol} {address}" : null;
     }
 
     private static string StartScript(ConnectIdentity identity) =>

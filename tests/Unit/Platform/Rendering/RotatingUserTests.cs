@@ -1,9 +1,8 @@
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rendering;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Tests.Support.Rendering;
 using GitOpsKafka.Tests.Support.Rules;
 
@@ -42,26 +41,32 @@ public sealed class RotatingUserTests
     [Fact]
     public void Connect_restarts_only_when_the_Secret_gets_a_new_address_for_its_listener()
     {
+        var before = HashAfterWrite("kafka:9094", "kafka:9100");
+
+        Assert.Equal(before, HashAfterWrite("kafka:9094", "kafka:9101"));
+        Assert.NotEqual(before, HashAfterWrite("kafka:9095", "kafka:9100"));
+    }
+
+    [Fact]
+    public void Connect_does_not_restart_when_its_user_first_reports_the_address_of_the_cluster()
+    {
         var name = ConnectClientConfig.FindListener(Connects.WithUser)!.Spec.Name;
-        KubeObject? secret = null;
+        var status = new KafkaClusterStatus { Listeners = [new() { Name = name, BootstrapServers = "kafka:9094" }] };
+        var unreported = Connects.WithUser with { Cluster = Connects.WithUser.Cluster! with { Status = status } };
 
-        Assert.Equal(ConnectHash(Plain), HashAfterWrite("kafka:9094", "kafka:9100"));
-        Assert.Equal(ConnectHash(Plain), HashAfterWrite("kafka:9094", "kafka:9101"));
-        var moved = HashAfterWrite("kafka:9095", "kafka:9101");
-        Assert.NotEqual(ConnectHash(Plain), moved);
-        Assert.Equal(moved, HashAfterWrite("kafka:9095", "kafka:9101"));
-        Assert.NotEqual(moved, HashAfterWrite("kafka:9094", "kafka:9101"));
+        Assert.Equal(
+            ConnectFiles.ConfigHash(new ConnectIdentity(Connects.Full, "uid", unreported with { User = Plain })),
+            HashAfterWrite("kafka:9094", "kafka:9100")
+        );
+    }
 
-        string HashAfterWrite(string own, string other)
-        {
-            var listener = new ClientListener(name, Plain.Spec.Authentication!.Type, "SASL_PLAINTEXT", own);
-            var access = new ClientAccess([listener, listener with { Name = "other", Bootstrap = other }], "", null);
-            var password = new UserCredential.WithPassword(Password.Create());
-            var rendered = UserSecrets.Render(Plain, "uid", password, access, null, null);
-            secret = ListenerRevisions.AddTo(rendered, secret, access);
-            var status = Plain.Status! with { ListenerRevisions = ListenerRevisions.Of(secret) };
-            return ConnectHash(Plain with { Status = status });
-        }
+    private static string HashAfterWrite(string own, string other)
+    {
+        var view = ConnectClientConfig.FindListener(Connects.WithUser)!;
+        var listener = new ClientListener(view.Spec.Name, Plain.Spec.Authentication!.Type, view.Protocol, own);
+        var access = new ClientAccess([listener, listener with { Name = "other", Bootstrap = other }], "", null);
+        var credential = CredentialInfo.Of(Plain, new UserCredential.WithPassword(Password.Create()), access, null);
+        return ConnectHash(Plain with { Status = Plain.Status! with { Endpoints = credential.Endpoints } });
     }
 
     private static KafkaUser Rotating(string activeName) =>

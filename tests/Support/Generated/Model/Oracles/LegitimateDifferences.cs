@@ -27,20 +27,6 @@ internal static partial class LegitimateDifferences
             @"status\.passwordRevision|metadata\.annotations\.gitopskafka\.io/password-revision",
             "It counts the passwords that the user has had."
         ),
-        new(
-            "KafkaUser|Secret",
-            @"status\.listenerRevisions|metadata\.annotations\.gitopskafka\.io/listener-revisions",
-            "It counts the addresses that each listener has had."
-        ),
-        new("StatefulSet|Pod", @".*gitopskafka\.io/config-hash", "Connect workers hash that count of their user.")
-        {
-            When = (difference, step) =>
-                WriteMatching
-                    .OwnersInKubernetes(step.After, difference.Name)
-                    .Where(owner => owner.Kind == "KafkaConnect")
-                    .SelectMany(owner => step.Active.ReferencesOf(owner))
-                    .Any(user => step.After.Get(ObjectName.Of(user)).Field("status", "listenerRevisions").Exists()),
-        },
         new(@"\w+", @".*gitopskafka\.io/role|status\.selector", "Former combined nodes keep their immutable selector.")
         {
             When = (difference, _) =>
