@@ -18,6 +18,9 @@ public sealed class Lease(KubeObject live)
     /// <summary>The Lease that each worker renews while its spool is full.</summary>
     public const string FullSpoolName = "gitopskafka-worker-spool";
 
+    /// <summary>The Lease that <c>gitopskafka run</c> renews. Its holder may delete the repository's ConfigMap.</summary>
+    public const string RunName = "gitopskafka-run";
+
     /// <summary>The identity of the holder; empty if the Lease is free.</summary>
     public string Holder => live.At("spec", "holderIdentity")?.GetString() ?? "";
 
@@ -66,7 +69,7 @@ public sealed class Lease(KubeObject live)
     internal KubeObject Release(DateTimeOffset now) => Continue("", TimeSpan.FromSeconds(1), now);
 
     /// <summary>The API server requires exactly six decimal places.</summary>
-    private static string Format(DateTimeOffset time) =>
+    internal static string Format(DateTimeOffset time) =>
         time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.ffffff'Z'", CultureInfo.InvariantCulture);
 
     private KubeObject Continue(string holder, TimeSpan duration, DateTimeOffset now) =>

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Leases;
 using GitOpsKafka.Cli.Run;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Audit;
@@ -53,8 +53,11 @@ internal sealed class LocalEventTopics(CliServices services)
         var topics = ReadAll();
         if (topics.Count == 0)
             return null;
-        var status = await api.GetAsync(RepositoryConfigMap.KeyIn(@namespace), cancellationToken);
-        return status?.Annotation(MetadataKeys.RunBy) is { } process ? topics.GetValueOrDefault(process) : null;
+        var lease = await api.GetAsync(
+            new ObjectKey(ResourceType.Leases, @namespace, Lease.RunName),
+            cancellationToken
+        );
+        return lease is null ? null : topics.GetValueOrDefault(new Lease(lease).Holder);
     }
 
     private static string ProcessOf(string file) =>

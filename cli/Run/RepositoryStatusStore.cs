@@ -1,7 +1,7 @@
-using System.Globalization;
 using System.Net;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Adapters.Leases;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Objects;
@@ -32,9 +32,11 @@ internal sealed class RepositoryStatusStore(
 
     private ObjectKey Key => RepositoryConfigMap.KeyIn(sourceNamespace);
 
+    private ObjectKey LeaseKey => new(ResourceType.Leases, sourceNamespace, Lease.RunName);
+
     private bool IsWatched => new WatchScope(Key.Type, watchedNamespaces).Covers(sourceNamespace);
 
-    public async Task CreateAsync(CancellationToken cancellationToken)
+    public async Task CreateAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
         if (!IsWatched)
         {
@@ -44,20 +46,22 @@ internal sealed class RepositoryStatusStore(
 
         try
         {
-            if (await api.GetAsync(Key, cancellationToken) is not { } live)
+            var live = await api.GetAsync(Key, cancellationToken);
+            if (live is null)
                 await CreateConfigMapAsync(cancellationToken);
-            else if (IsAbandoned(live))
-                await AdoptAsync(live, cancellationToken);
+            else if (!IsFromRun(live))
+                return;
+            await AcquireAsync(isNew: live is null, now, cancellationToken);
         }
         catch (KubernetesApiException failure)
         {
-            console.Warn($"cannot create {Key}, so {Consequence}: {failure.Message}");
+            console.Warn($"cannot create {Key} with {LeaseKey}, so {Consequence}: {failure.Message}");
         }
     }
 
     /// <summary>
-    /// Renews the heartbeat in the ConfigMap until it is canceled, and then completes normally. The heartbeat shows
-    /// that the ConfigMap of a killed process is outdated.
+    /// Renews the Lease until it is canceled, and then completes normally. The Lease shows that the
+    /// ConfigMap of a killed process is outdated.
     /// </summary>
     public async Task RenewAsync(TimeProvider time, CancellationToken cancellationToken)
     {
@@ -72,7 +76,7 @@ internal sealed class RepositoryStatusStore(
             catch (KubernetesApiException failure)
             {
                 if (failure.Message != lastError)
-                    console.Warn($"cannot update {Key}, so status reports that nothing is running: {failure.Message}");
+                    console.Warn($"cannot renew {LeaseKey}, so status reports no process: {failure.Message}");
                 lastError = failure.Message;
             }
             catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
@@ -93,21 +97,27 @@ internal sealed class RepositoryStatusStore(
     {
         try
         {
-            if (IsWatched && await api.GetAsync(Key, cancellationToken) is { } live && IsDisposable(live))
+            if (
+                !IsWatched
+                || await api.GetAsync(LeaseKey, cancellationToken) is not { } lease
+                || new Lease(lease).Holder != RunProcess.Current
+            )
+                return;
+            var live = await api.GetAsync(Key, cancellationToken);
+            if (live is not null && IsFromRun(live))
+            {
+                if (Suspension.IsAnnotated(live))
+                    return;
                 await api.DeleteAsync(Key, live.Uid, cancellationToken);
+            }
+
+            await api.DeleteAsync(LeaseKey, lease.Uid, cancellationToken);
         }
         catch (KubernetesApiException failure)
         {
             console.Warn($"cannot delete {Key}, so its status is outdated: {failure.Message}");
         }
     }
-
-    private static bool IsDisposable(KubeObject live) =>
-        live.Annotation(MetadataKeys.RunBy) == RunProcess.Current && !Suspension.IsAnnotated(live) && IsFromRun(live);
-
-    /// <summary>Earlier releases did not record the process.</summary>
-    private static bool IsAbandoned(KubeObject live) =>
-        IsFromRun(live) && (live.Annotation(MetadataKeys.RunBy) is not { } process || RunProcess.HasExited(process));
 
     /// <summary>
     /// A create has the field manager of the user agent. Any tool that has installed or adopted the ConfigMap has left
@@ -126,23 +136,27 @@ internal sealed class RepositoryStatusStore(
 
     private async Task WriteHeartbeatAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
-        // A process that does not own the ConfigMap still reports its status there, so it renews an existing heartbeat.
-        if (await api.GetAsync(Key, cancellationToken) is not { } live || live.Annotation(MetadataKeys.RunBy) is null)
-            return;
-        var time = now.UtcDateTime.ToString("O", CultureInfo.InvariantCulture);
-        await api.ApplyAsync(
-            live.ToAnnotationPatch(MetadataKeys.RunHeartbeat, time),
-            ApplyOptions.CliPatch,
-            cancellationToken
-        );
+        // A process that does not hold the Lease still reports its status in the ConfigMap, so it renews the Lease too.
+        if (await api.GetAsync(LeaseKey, cancellationToken) is { } lease)
+            await api.ApplyAsync(
+                lease.ToApplyPatch("spec", new JsonObject { ["renewTime"] = Lease.Format(now) }),
+                ApplyOptions.CliPatch,
+                cancellationToken
+            );
     }
 
-    private Task<KubeObject> AdoptAsync(KubeObject live, CancellationToken cancellationToken) =>
-        api.ApplyAsync(
-            live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = CreateAnnotations() }),
-            new ApplyOptions(MetadataKeys.FieldManager),
-            cancellationToken
-        );
+    /// <param name="isNew">Whether this process has created the ConfigMap, so that no holder has a claim to it.</param>
+    private async Task AcquireAsync(bool isNew, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        var live = await api.GetAsync(LeaseKey, cancellationToken);
+        InstallationObjects.RequireState(live);
+        if (!isNew && live is not null && !RunProcess.HasExited(new Lease(live).Holder))
+            return;
+        var json = Lease.CreateManifest(LeaseKey);
+        json["spec"] = new JsonObject { ["holderIdentity"] = RunProcess.Current, ["renewTime"] = Lease.Format(now) };
+        var desired = Preconditions.Require(KubeObject.Of(LeaseKey.Type, json), live);
+        await api.ApplyAsync(desired, new ApplyOptions(MetadataKeys.FieldManager), cancellationToken);
+    }
 
     private async Task CreateConfigMapAsync(CancellationToken cancellationToken)
     {
@@ -151,7 +165,6 @@ internal sealed class RepositoryStatusStore(
             ["name"] = Key.Name,
             ["namespace"] = sourceNamespace,
             ["labels"] = new JsonObject { [MetadataKeys.Cluster] = RepositoryConfigMap.ClusterLabel },
-            ["annotations"] = CreateAnnotations(),
         };
         var configMap = KubeObject.Of(Key.Type, Key.Type.NewObject(metadata));
         try
@@ -164,8 +177,6 @@ internal sealed class RepositoryStatusStore(
             await api.CreateAsync(configMap, cancellationToken);
         }
     }
-
-    private static JsonObject CreateAnnotations() => new() { [MetadataKeys.RunBy] = RunProcess.Current };
 
     /// <summary>
     /// Without these labels, <c>install</c> would take the namespace for the user's and omit its Pod Security labels,

@@ -57,7 +57,7 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
         {
             if (hasRepository)
             {
-                await statusStore.CreateAsync(stopping.Token);
+                await statusStore.CreateAsync(services.Time.GetUtcNow(), stopping.Token);
                 heartbeat = statusStore.RenewAsync(services.Time, stopping.Token);
             }
 

@@ -61,7 +61,7 @@ rules:
   # The console warns if the reconciler or the worker has stopped.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
-    resourceNames: [gitopskafka-reconciler, gitopskafka-worker, gitopskafka-worker-spool]
+    resourceNames: [gitopskafka-reconciler, gitopskafka-run, gitopskafka-worker, gitopskafka-worker-spool]
     verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -160,12 +160,6 @@ public static class MetadataKeys
     /// <summary>The annotation on a source whose each new value requests an immediate fetch and pass.</summary>
     public const string ReconcileRequestedAt = Prefix + "reconcile-requested-at";
 
-    /// <summary>The annotation with the <c>gitopskafka run</c> process that may delete a ConfigMap.</summary>
-    public const string RunBy = Prefix + "run-by";
-
-    /// <summary>The annotation with the last time at which a <c>gitopskafka run</c> process was running.</summary>
-    public const string RunHeartbeat = Prefix + "run-heartbeat";
-
     /// <summary>
     /// The finalizer that delays the deletion of a KafkaCluster until its nodes have shut down in order, and of a
     /// KafkaUser or KafkaConnector until it has been removed from Kafka.

@@ -71,7 +71,13 @@ internal sealed class LeaseReader(IKubernetesApi api)
     {
         var leases = new List<KubeObject>();
         foreach (
-            var name in new[] { ProcessFindings.ReconcilerLease, ProcessFindings.WorkerLease, Lease.FullSpoolName }
+            var name in new[]
+            {
+                ProcessFindings.ReconcilerLease,
+                ProcessFindings.WorkerLease,
+                Lease.FullSpoolName,
+                Lease.RunName,
+            }
         )
         {
             if (

@@ -10,8 +10,8 @@ namespace GitOpsKafka.Queries.Diagnosis;
 
 /// <summary>
 /// Finds the processes of an installation that have stopped. A stopped process cannot change its conditions to Unknown,
-/// so the reader checks the Leases that the process renews, or the heartbeat of <c>gitopskafka run</c>. Another
-/// Lease shows a worker whose spool is full. Pure.
+/// so the reader checks the Leases that the process renews, or the one of <c>gitopskafka run</c>. Another Lease
+/// shows a worker whose spool is full. Pure.
 /// </summary>
 public static class ProcessFindings
 {
@@ -27,19 +27,14 @@ public static class ProcessFindings
     public static bool IsAboutProcess(StatusFinding finding) =>
         finding.Reason is ReconcilerNotRunning or WorkerNotRunning;
 
-    /// <param name="sources">The sources, of which only the repository of <c>run</c> has a heartbeat.</param>
-    internal static IEnumerable<StatusFinding> Of(
-        IReadOnlyCollection<KubeObject> leases,
-        IEnumerable<KubeObject> sources,
-        DateTimeOffset now
-    )
+    internal static IEnumerable<StatusFinding> Of(IReadOnlyCollection<KubeObject> leases, DateTimeOffset now)
     {
-        var signs = leases
-            .Where(lease => lease.Key.Name is ReconcilerLease or WorkerLease)
-            .Select(lease => new Sign(lease.Key.Namespace, lease.Key.Name, RenewedAt(lease), DurationOf(lease)))
-            .Concat(sources.SelectMany(HeartbeatsOf))
-            .Where(sign => sign.At is not null);
-        // An installation can leave its Leases to `run`, and `run` can leave its heartbeat to an installation.
+        var signs =
+            from lease in leases
+            from process in new[] { ReconcilerLease, WorkerLease }
+            where (lease.Key.Name == process || lease.Key.Name == Lease.RunName) && RenewedAt(lease) is not null
+            select new Sign(lease.Key.Namespace, process, lease.Key.Name, RenewedAt(lease), DurationOf(lease));
+        // An installation can leave its Leases to `run`, and `run` can leave its Lease to an installation.
         return signs
             .GroupBy(sign => (sign.Namespace, sign.Process))
             .Select(process => process.MaxBy(sign => sign.At)!)
@@ -66,16 +61,6 @@ public static class ProcessFindings
             Remedy = "Start 'gitopskafka run', or install GitOpsKafka.",
         };
 
-    private static IEnumerable<Sign> HeartbeatsOf(KubeObject source)
-    {
-        var at = Parse(source.Annotation(MetadataKeys.RunHeartbeat));
-        return
-        [
-            new(source.Key.Namespace, ReconcilerLease, at, default),
-            new(source.Key.Namespace, WorkerLease, at, default),
-        ];
-    }
-
     private static StatusFinding Describe(Sign sign)
     {
         var (reason, message) =
@@ -95,7 +80,7 @@ public static class ProcessFindings
             Since = sign.At,
             Remedy =
                 $"Run 'gitopskafka check -n {sign.Namespace}', or start 'gitopskafka run' again. "
-                + $"If you have uninstalled it, run 'kubectl -n {sign.Namespace} delete lease {sign.Process}' "
+                + $"If you have uninstalled it, run 'kubectl -n {sign.Namespace} delete lease {sign.LeaseName}' "
                 + "(see 'gitopskafka docs troubleshooting.md#the-reconciler-or-the-worker-is-not-running').",
         };
     }
@@ -121,6 +106,12 @@ public static class ProcessFindings
     private static DateTimeOffset? Parse(string? text) =>
         DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var time) ? time : null;
 
-    /// <summary>The last sign of life of a process, which is identified by the name of its Lease.</summary>
-    private sealed record Sign(string Namespace, string Process, DateTimeOffset? At, TimeSpan Duration);
+    /// <summary>The last sign of life of a process, which is identified by the name of its own Lease.</summary>
+    private sealed record Sign(
+        string Namespace,
+        string Process,
+        string LeaseName,
+        DateTimeOffset? At,
+        TimeSpan Duration
+    );
 }

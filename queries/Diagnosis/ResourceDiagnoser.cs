@@ -54,7 +54,7 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
             findings.AddRange(MissingFindings.WithoutSummary(classifier.Of(found)));
         });
         var leases = await GetLeasesAsync(sources, sources, findings, cancellationToken);
-        findings.AddRange(ProcessFindings.Of(leases, sources, time.GetUtcNow()));
+        findings.AddRange(ProcessFindings.Of(leases, time.GetUtcNow()));
 
         var state = ResourceState.Of(live).Name;
         if (state == "ready" && findings.Exists(ProcessFindings.IsAboutProcess))
@@ -115,7 +115,7 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
             labels.Contains(MetadataKeys.SourceLabelOf(ResourceKinds.ResourceOf(source.Key)))
         );
         var leases = allLeases ?? await GetLeasesAsync(sources, applying, findings, cancellationToken);
-        findings.AddRange(ProcessFindings.Of(leases, sources, time.GetUtcNow()));
+        findings.AddRange(ProcessFindings.Of(leases, time.GetUtcNow()));
         // When `run` stops, it deletes the only object that reports its source.
         var isAbandoned = sources.Count == 0 && allLeases is [];
         findings.AddRange(
@@ -168,7 +168,7 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
 
         findings.AddRange(sources.Select(ClassifierOf([]).Of).SelectMany(MissingFindings.WithoutSummary));
         var leases = await GetLeasesAsync(sources, declaring is null ? [] : [declaring], findings, cancellationToken);
-        findings.AddRange(ProcessFindings.Of(leases, sources, time.GetUtcNow()));
+        findings.AddRange(ProcessFindings.Of(leases, time.GetUtcNow()));
         var declaredBy = declaring is null ? null : ResourceKinds.ResourceOf(declaring.Key);
         return new ResourceDiagnosis(key, "not found", declaredBy, null, [.. findings]);
     }

@@ -57,7 +57,7 @@ public sealed class ProcessMonitor(IKubernetesApi api, LiveResources resources, 
         {
             // A team that runs the console with its own permissions can rarely read the Leases, which is no problem.
             var (leases, _) = await _leases.FindAsync(sources, [], cancellationToken);
-            return [.. ProcessFindings.Of(leases, sources, time.GetUtcNow()).Select(Describe)];
+            return [.. ProcessFindings.Of(leases, time.GetUtcNow()).Select(Describe)];
         }
         catch (KubernetesApiException)
         {

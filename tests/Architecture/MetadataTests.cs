@@ -46,8 +46,7 @@ public sealed partial class MetadataTests
         .. Keys("admission-mutations detached-pods migration pool-spec removed-volumes retiring-volumes"),
         // They say how the running servers relate to the generated configuration, which the objects cannot show.
         .. Keys("pending-config rejected-config"),
-        // They pass facts between processes on objects that have no status.
-        .. Keys("run-by run-heartbeat"),
+        // It passes a push between processes, on a Lease, which has no status.
         "hooks.gitopskafka.io/push",
     ];
 

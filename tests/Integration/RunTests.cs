@@ -143,7 +143,8 @@ public sealed class RunTests
         var password = localTopics.FindByAddress(address)!.ClientProperties["sasl.password"];
 
         var repositoryStatus = await controlPlane.Kubectl.GetAsync(None, "get", "cm", "-n", "gitopskafka", "-oyaml");
-        Assert.Contains("gitopskafka.io/run-heartbeat: ", repositoryStatus, StringComparison.Ordinal);
+        var leases = await controlPlane.Kubectl.GetAsync(None, "get", "leases", "-n", "gitopskafka", "-oname");
+        Assert.Contains("/gitopskafka-run", leases, StringComparison.Ordinal);
         Assert.True(await ConfigMapOutlivesAnotherRunAsync(controlPlane), "the ConfigMap of a live process is kept");
 
         Assert.True(await run.StopAsync(None), run.Log);
@@ -235,13 +236,13 @@ public sealed class RunTests
     {
         // Process IDs on Linux and macOS are far below this one.
         const string Exited = "2000000000";
-        (string Annotations, bool IsKept)[] cases =
+        (string? Holder, bool IsKept)[] cases =
         [
-            ("", false),
-            ($"gitopskafka.io/run-by: {Environment.MachineName}/{Exited}", false),
-            ($"gitopskafka.io/run-by: another-laptop/{Exited}", true),
+            (null, false),
+            ($"{Environment.MachineName}/{Exited}", false),
+            ($"another-laptop/{Exited}", true),
         ];
-        foreach (var (annotations, isKept) in cases)
+        foreach (var (holder, isKept) in cases)
         {
             var manifest = $$"""
                 apiVersion: v1
@@ -250,12 +251,19 @@ public sealed class RunTests
                   name: gitopskafka-repository
                   namespace: gitopskafka
                   labels: {gitopskafka.io/cluster: repository.gitopskafka}
-                  annotations: { {{annotations}} }
+                """;
+            var lease = $$"""
+                apiVersion: coordination.k8s.io/v1
+                kind: Lease
+                metadata: {name: gitopskafka-run, namespace: gitopskafka}
+                spec: {holderIdentity: "{{holder}}"}
                 """;
             string[] create = ["create", "--field-manager=gitopskafka", "-f", "-"];
             (await controlPlane.Kubectl.RunAsync(manifest, None, create)).EnsureSuccess();
+            if (holder is not null)
+                (await controlPlane.Kubectl.RunAsync(lease, None, create)).EnsureSuccess();
 
-            Assert.Equal((annotations, isKept), (annotations, await ConfigMapOutlivesAnotherRunAsync(controlPlane)));
+            Assert.Equal((holder, isKept), (holder, await ConfigMapOutlivesAnotherRunAsync(controlPlane)));
         }
     }
 
@@ -270,7 +278,7 @@ public sealed class RunTests
         using var warnings = new StringWriter();
         var store = new RepositoryStatusStore(api, new CliConsole(warnings, warnings), null);
 
-        await store.CreateAsync(None);
+        await store.CreateAsync(TimeProvider.System.GetUtcNow(), None);
         await store.DeleteAsync(None);
 
         Assert.Equal("", warnings.ToString());

@@ -186,7 +186,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 {{- if not .Values.events.bootstrapServers }}
 - {apiGroups: [""], resources: [secrets], resourceNames: [gitopskafka-events-reader], verbs: [get]}
 {{- end }}
-- {apiGroups: [coordination.k8s.io], resources: [leases], resourceNames: [gitopskafka-reconciler, gitopskafka-worker, gitopskafka-worker-spool], verbs: [get]}
+- {apiGroups: [coordination.k8s.io], resources: [leases], resourceNames: [gitopskafka-reconciler, gitopskafka-run, gitopskafka-worker, gitopskafka-worker-spool], verbs: [get]}
 {{- end }}
 
 {{/* It takes the names of KafkaClusters. The list must not be empty, because the rule would then match every Secret. */}}

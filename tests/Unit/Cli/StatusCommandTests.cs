@@ -390,12 +390,12 @@ public sealed class StatusCommandTests : IDisposable
             """
             {"apiVersion": "v1", "kind": "ConfigMap", "data": {"name": "laptop"},
              "metadata": {"namespace": "gitopskafka",
-             "name": "gitopskafka-repository", "labels": {"gitopskafka.io/cluster": "repository.gitopskafka"},
-             "annotations": {"gitopskafka.io/run-heartbeat": "2026-03-01T14:00:00Z"}}}
+             "name": "gitopskafka-repository", "labels": {"gitopskafka.io/cluster": "repository.gitopskafka"}}}
             """
         )!;
         configMap["data"]!["status"] = $$"""{"observedGeneration": 1, "conditions": [{{Ready}}]}""";
         _cli.Kubernetes.Add(KubeObject.Of(ResourceType.ConfigMaps, configMap));
+        AddLease("gitopskafka-run", renewedAt: "14:00");
 
         var killed = await FindingsAsync("-A");
         AddLease("gitopskafka-reconciler");
@@ -470,13 +470,13 @@ public sealed class StatusCommandTests : IDisposable
     private async Task<string[]> FindingsAsync(params string[] arguments) =>
         Findings(await _cli.RunAsync(["status", .. arguments, "-o", "json"]));
 
-    private void AddLease(string name, string @namespace = "gitopskafka")
+    private void AddLease(string name, string @namespace = "gitopskafka", string renewedAt = "15:00")
     {
         var lease = JsonNode.Parse(
             $$"""
             {"metadata": {"name": "{{name}}", "namespace": "{{@namespace}}",
                "labels": {"app.kubernetes.io/name": "gitopskafka"} },
-             "spec": {"leaseDurationSeconds": 15, "renewTime": "2026-03-01T15:00:00.000000Z"} }
+             "spec": {"leaseDurationSeconds": 15, "renewTime": "2026-03-01T{{renewedAt}}:00.000000Z"} }
             """
         )!;
         _cli.Kubernetes.Add(KubeObject.Of(ResourceType.Leases, lease));

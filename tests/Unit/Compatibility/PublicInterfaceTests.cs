@@ -31,6 +31,8 @@ public sealed class PublicInterfaceTests
         "metadata gitopskafka.io/removals-due",
         "metadata gitopskafka.io/replace-reason",
         "metadata gitopskafka.io/replacing",
+        "metadata gitopskafka.io/run-by",
+        "metadata gitopskafka.io/run-heartbeat",
         "reason DataLossNotAcknowledged",
         "reason PasswordExists",
         "reason ResetLedgerUnreadable",

@@ -238,16 +238,6 @@ internal static class AnnotationsPage
         ["gitopskafka.io/rack", "Kafka pod", "The rack of the Kubernetes node that runs the pod."],
         ["gitopskafka.io/rejected-config", "ConfigMap of the brokers", "The configuration that Kafka last rejected."],
         [
-            "gitopskafka.io/run-by",
-            "ConfigMap `gitopskafka-repository`",
-            "The host name and process ID of the `gitopskafka run` process that deletes the ConfigMap when it stops.",
-        ],
-        [
-            "gitopskafka.io/run-heartbeat",
-            "ConfigMap `gitopskafka-repository`",
-            "The last time at which `gitopskafka run` was running. It is renewed every 20 seconds.",
-        ],
-        [
             "gitopskafka.io/scaling",
             "KafkaCluster",
             "The lowest desired and the highest actual broker count, such as `3-5`, until partitions have "
