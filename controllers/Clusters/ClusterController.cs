@@ -1,10 +1,10 @@
 using GitOpsKafka.Controllers.Clusters.Automation;
-using GitOpsKafka.Controllers.Clusters.Configuration;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Clusters.Teardowns;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -23,7 +23,7 @@ internal sealed class ClusterController(
     ObjectWriter writer,
     TeardownProgress teardowns,
     OutcomeReporter reporter,
-    PendingSettingsWriter pendingSettings,
+    StatusWriter status,
     PauseGate pauses,
     ClusterOperations operations,
     ActionResultRecorder actionResults
@@ -72,8 +72,10 @@ internal sealed class ClusterController(
         var isUnconfirmed = clusterRun.DeletesRecordsSooner && health.Reason == FailedAttempt.UpdateUnconfirmed;
         if (health is ResourceHealth.Progressing)
             reporter.ReportWaiting(clusterRun, health.Message);
-        else if (clusterRun.AreSettingsPending || isUnconfirmed)
-            await pendingSettings.SetAsync(clusterRun, snapshot, isPending: true, cancellationToken);
+        else if (
+            (clusterRun.AreSettingsPending || isUnconfirmed) && snapshot.Observed.Find(run.Resource.Key) is { } live
+        )
+            await status.WriteRecordAsync(live, PendingSettings.Field, _ => true, cancellationToken);
     }
 
     public void RecordOutcome(ChangeRun run, Outcome outcome) => actionResults.RecordOutcome((ClusterRun)run, outcome);

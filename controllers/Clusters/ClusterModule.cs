@@ -86,7 +86,6 @@ internal static class ClusterModule
             .AddSingleton<CatchUpReporter>()
             .AddSingleton<SettingWriter>()
             .AddSingleton<SettingReverter>()
-            .AddSingleton<PendingSettingsWriter>()
             .AddSingleton<MetadataFactsCache>()
             .AddSingleton<VoterWriter>()
             .AddSingleton<VoterRestorer>()

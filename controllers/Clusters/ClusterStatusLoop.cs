@@ -70,7 +70,7 @@ internal sealed class ClusterStatusLoop(
             && !cluster.IsTerminating
             && ReadableClusters.Contains(cluster)
             && ClusterStatus.IsDone(cluster, observed)
-            && !AwaitsConfirmation(failed, cluster, observed)
+            && !AwaitsConfirmation(failed, cluster)
             && await observer.GetLiveAsync(item.Resource, cancellationToken) is { } latest
             && latest.ResourceVersion == cluster.ResourceVersion
         )
@@ -121,7 +121,6 @@ internal sealed class ClusterStatusLoop(
     /// The retry of a pending configuration can be refused before the status has shown that it started. Without the
     /// failure, the status would not change, and the reconciler would wait for that attempt for minutes.
     /// </summary>
-    private static bool AwaitsConfirmation(Work failed, KubeObject cluster, ObservedState observed) =>
-        failed.Failure?.Code == FailedAttempt.UpdateUnconfirmed
-        && PendingSettings.Exist(ReadableClusters.Read(cluster), observed);
+    private static bool AwaitsConfirmation(Work failed, KubeObject cluster) =>
+        failed.Failure?.Code == FailedAttempt.UpdateUnconfirmed && PendingSettings.Exist(cluster);
 }

@@ -1,7 +1,7 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Karapace;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Objects;
@@ -23,7 +23,7 @@ internal sealed class KarapaceController<T>(
     ObjectWriter writer,
     RegistryObserver registries,
     IKafkaAdminProvider kafka,
-    PendingCompatibilityWriter pendingLevels,
+    StatusWriter status,
     WorkTracker workTracker
 ) : DependentController(resources, cache)
     where T : Resource
@@ -90,10 +90,9 @@ internal sealed class KarapaceController<T>(
         await writer.Preflight.CheckAsync(run, change?.Effects ?? [], cancellationToken);
 
         var isLevelPending =
-            outage is not null
-            && (HasDelta(run, "spec.compatibility") || PendingCompatibility.Exists(resource, observed));
+            outage is not null && (HasDelta(run, "spec.compatibility") || PendingSettings.Exist(run.Resource.Live));
         if (isLevelPending)
-            await pendingLevels.SetAsync(resource, observed, isPending: true, cancellationToken);
+            await SetPendingAsync(run, isPending: true, cancellationToken);
 
         foreach (var effect in change?.Effects ?? [])
         {
@@ -109,7 +108,7 @@ internal sealed class KarapaceController<T>(
 
         if (outage is null)
         {
-            await pendingLevels.SetAsync(resource, observed, isPending: false, cancellationToken);
+            await SetPendingAsync(run, isPending: false, cancellationToken);
             return run.Complete(observed);
         }
 
@@ -119,6 +118,19 @@ internal sealed class KarapaceController<T>(
         return needsRegistry && resource is SchemaRegistry { Spec.Replicas: > 0 }
             ? new StepResult.Requeue($"{outage.Server}Unreachable", outage.Message)
             : run.Complete(observed);
+    }
+
+    private async Task SetPendingAsync(ChangeRun run, bool isPending, CancellationToken cancellationToken)
+    {
+        if (run.Resource.Live is { } live && PendingSettings.Exist(live) != isPending)
+            run.Resource.Confirm(
+                await status.WriteRecordAsync(
+                    live,
+                    PendingSettings.Field,
+                    _ => isPending ? true : null,
+                    cancellationToken
+                )
+            );
     }
 
     private static bool HasDelta(ChangeRun run, string path) => run.Request.Deltas.Any(delta => delta.Path == path);

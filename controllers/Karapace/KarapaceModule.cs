@@ -14,6 +14,5 @@ internal static class KarapaceModule
             .AddKindController<KarapaceController<SchemaRegistry>>()
             .AddKindController<KarapaceController<RestProxy>>()
             .AddSingleton<RegistryObserver>()
-            .AddSingleton<PendingCompatibilityWriter>()
             .AddLoop<KarapaceStatusLoop>();
 }

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -148,6 +149,37 @@ internal sealed class StatusWriter(
         return ApplyAsync(live, json, MetadataKeys.RejectionManager, resourceVersion: null, cancellationToken);
     }
 
+    /// <summary>Writes one of the <see cref="KindDefinition.StatusRecords"/>, unless it has that value.</summary>
+    /// <param name="value">Computes the value from the current resource. Null and an empty list remove the field.</param>
+    /// <returns>The resource afterward.</returns>
+    /// <exception cref="KubernetesApiException">The resource was deleted, or it keeps changing.</exception>
+    public async Task<KubeObject> WriteRecordAsync(
+        KubeObject live,
+        string field,
+        Func<KubeObject, object?> value,
+        CancellationToken cancellationToken
+    )
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            var record = JsonSerializer.SerializeToElement(value(live), ResourceJson.Options);
+            var status = StatusWithoutBlock(live) ?? JsonElement.Parse("{}");
+            var json = With(status, field, record);
+            if (JsonElement.DeepEquals(status, json))
+                return live;
+            try
+            {
+                return await ApplyIfChangedAsync(live, json, isConditional: true, cancellationToken);
+            }
+            catch (KubernetesApiException outdated) when (outdated.IsConflict && attempt < MaxAttempts)
+            {
+                if (await kubernetes.GetAsync(live.Key, cancellationToken) is not { } found || found.Uid != live.Uid)
+                    throw;
+                live = found;
+            }
+        }
+    }
+
     /// <summary>Writes only the record of the accepted version.</summary>
     public Task WriteAcceptanceAsync(KubeObject live, CancellationToken cancellationToken) =>
         KeepAcceptanceAsync(
@@ -192,7 +224,7 @@ internal sealed class StatusWriter(
     }
 
     /// <returns>The updated resource, or the given one if its status was already equal.</returns>
-    private async Task<KubeObject> WriteIfChangedAsync<T>(
+    private Task<KubeObject> WriteIfChangedAsync<T>(
         KubeObject live,
         T status,
         bool isConditional,
@@ -204,6 +236,18 @@ internal sealed class StatusWriter(
             podProblems?.ProblemsOf(live.Key) ?? []
         );
         json = conflicts?.AddTo(json, live) ?? json;
+        foreach (var field in ResourceKinds.Get(live.Key.Type.Kind).StatusRecords)
+            json = With(json, field, live.Status.Field(field));
+        return ApplyIfChangedAsync(live, json, isConditional, cancellationToken);
+    }
+
+    private async Task<KubeObject> ApplyIfChangedAsync(
+        KubeObject live,
+        JsonElement json,
+        bool isConditional,
+        CancellationToken cancellationToken
+    )
+    {
         json = acceptances?.AddTo(json, live) ?? json;
         if (StatusWithoutBlock(live) is { } liveStatus && JsonElement.DeepEquals(liveStatus, json))
             return live;
@@ -306,6 +350,18 @@ internal sealed class StatusWriter(
     /// <summary>The other writers of a status must not own the record, or it would outlast its block.</summary>
     private static JsonElement WithoutRemoval(JsonElement status) =>
         Without(Without(status, RemovalStatus.Field), NeededApproval.Field);
+
+    private static JsonElement With(JsonElement status, string field, JsonElement? value)
+    {
+        if (
+            value is not { ValueKind: not JsonValueKind.Null } record
+            || (record.ValueKind == JsonValueKind.Array && record.GetArrayLength() == 0)
+        )
+            return Without(status, field);
+        var json = JsonObject.Create(status)!;
+        json[field] = JsonSerializer.SerializeToNode(record);
+        return JsonSerializer.SerializeToElement(json);
+    }
 
     private static JsonElement Without(JsonElement status, string field)
     {

@@ -46,6 +46,12 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>Those of <see cref="AllowedAnnotations"/> that only a worker may set. Default none.</summary>
     public virtual ImmutableArray<string> WorkerAnnotations => [];
 
+    /// <summary>
+    /// The fields of the status in which a worker records what it cannot observe again. Each is written on its own, and
+    /// every other write of the status keeps its live value. Default none.
+    /// </summary>
+    public virtual ImmutableArray<string> StatusRecords => [];
+
     /// <summary>The annotations that are part of the desired state, like fields of the spec. Default none.</summary>
     public virtual ImmutableArray<string> SpecAnnotations => [];
 

@@ -45,7 +45,7 @@ public sealed partial class MetadataTests
         // They change in the same write as a generated object, and keep what the spec no longer has or never had.
         .. Keys("admission-mutations detached-pods migration pool-spec removed-volumes retiring-volumes"),
         // They say how the running servers relate to the generated configuration, which the objects cannot show.
-        .. Keys("pending-config rejected-config"),
+        .. Keys("rejected-config"),
         // It passes a push between processes, on a Lease, which has no status.
         "hooks.gitopskafka.io/push",
     ];

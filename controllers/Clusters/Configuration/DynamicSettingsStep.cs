@@ -19,7 +19,7 @@ internal sealed class DynamicSettingsStep(
     ClusterReader observer,
     SettingWriter writer,
     SettingReverter reverter,
-    PendingSettingsWriter pendingSettings,
+    StatusWriter status,
     WriteGate gate,
     ClusterLossGuard losses,
     KubernetesEventRecorder events,
@@ -58,8 +58,8 @@ internal sealed class DynamicSettingsStep(
         if (await SelectDueChangesAsync(run, snapshot, cancellationToken) is { Changes.IsEmpty: false } due)
             return await SendAsync(run, snapshot, due, cancellationToken);
         run.AreSettingsApplied = run.MinIsrWaitReason is null;
-        if (run.AreSettingsApplied)
-            await pendingSettings.SetAsync(run, snapshot, isPending: false, cancellationToken);
+        if (run.AreSettingsApplied && snapshot.Observed.Find(run.Resource.Key) is { } live)
+            await status.WriteRecordAsync(live, PendingSettings.Field, _ => null, cancellationToken);
         run.LastSentSettings ??= "";
         return new ClusterStepResult.Continue(snapshot);
     }

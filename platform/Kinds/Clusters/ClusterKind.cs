@@ -83,6 +83,8 @@ public sealed class ClusterKind
     public override ImmutableArray<string> WorkerAnnotations { get; } =
     [MetadataKeys.Scaling, MetadataKeys.Security, ManagedQuotas.Annotation];
 
+    public override ImmutableArray<string> StatusRecords { get; } = [PendingSettings.Field];
+
     public override ImmutableArray<OperationType> Operations { get; } =
     [.. ClusterRequest.All, FinalizationOperation.Instance, CaRotationOperation.Instance];
 

@@ -464,6 +464,9 @@ public sealed record KafkaClusterStatus
     )]
     public DiskForecast? DiskForecast { get; init; }
 
+    [Description("True if a change of the dynamic configuration has ended before the running brokers had applied it.")]
+    public bool? ConfigPending { get; init; }
+
     [Description("The change of internalTls or authorization. Absent if none is in progress.")]
     public SecurityStatus? Security { get; init; }
 

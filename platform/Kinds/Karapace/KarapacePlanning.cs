@@ -39,8 +39,7 @@ internal static class KarapacePlanning
         // A pending level is the rest of an earlier change, not drift. Once the registry responds, a change is needed
         // even if the level is as desired, because only a worker removes the record.
         var isLevelPending =
-            observed.Registries.ContainsKey(difference.Desired.Key)
-            && PendingCompatibility.Exists(difference.Desired.Value, observed);
+            observed.Registries.ContainsKey(difference.Desired.Key) && PendingSettings.Exist(difference.Live);
         var isUpToDate = !difference.MustApply && objects.AreUpToDate && level is null && !isLevelPending;
         if (isUpToDate && !IsRejectionReverted(difference, observed))
             return null;

@@ -127,7 +127,7 @@ public static class KarapaceStatus
                 ReconcileProgress.NodesNotReady,
                 $"{ready} of {identity.Spec.Replicas} pods are ready"
             );
-        if (ready > 0 && PendingCompatibility.Exists(identity.Resource, observed))
+        if (ready > 0 && PendingSettings.Exist(live))
             return new Health.Retrying(
                 PendingSettings.Reason,
                 "the registry has not applied its compatibility level yet"

@@ -24,6 +24,7 @@ public sealed class PublicInterfaceTests
         "metadata gitopskafka.io/grow-reason",
         "metadata gitopskafka.io/listener-revisions",
         "metadata gitopskafka.io/parents",
+        "metadata gitopskafka.io/pending-config",
         "metadata gitopskafka.io/pods-before-fix",
         "metadata gitopskafka.io/rebalance-reason",
         "metadata gitopskafka.io/remount",

@@ -230,11 +230,6 @@ internal static class AnnotationsPage
             "Kafka pod",
             "The addresses of the Kubernetes node, if a listener uses node ports.",
         ],
-        [
-            "gitopskafka.io/pending-config",
-            "ConfigMap of the brokers, StatefulSet of a registry",
-            "Marks a change of the dynamic configuration or the compatibility level that the running servers have not applied yet.",
-        ],
         ["gitopskafka.io/rack", "Kafka pod", "The rack of the Kubernetes node that runs the pod."],
         ["gitopskafka.io/rejected-config", "ConfigMap of the brokers", "The configuration that Kafka last rejected."],
         [

@@ -55,7 +55,7 @@ internal static class ClusterPlanning
 
         var volumes = VolumeRetirement.Plan(scale.EffectiveCluster, uid, restarts, observed).ToList();
         // A pending configuration differs because its change is not complete, which is not drift.
-        var settingDrift = SettingPlanning.Deltas(PendingSettings.Exist(cluster, observed) ? null : settings);
+        var settingDrift = SettingPlanning.Deltas(PendingSettings.Exist(difference.Live) ? null : settings);
         var deletions = objects.Obsolete.ToLookup(
             live => OptionalTypes.All.Contains(live.Key.Type),
             live => new Effect.DeleteObject(live.Key, live.Uid)
@@ -151,7 +151,7 @@ internal static class ClusterPlanning
         }
 
         // Only a worker can confirm the configuration and remove the record.
-        if (PendingSettings.Exist(cluster, observed) && ClusterNodes.Of(cluster, observed).IsSettled)
+        if (PendingSettings.Exist(difference.Live) && ClusterNodes.Of(cluster, observed).IsSettled)
             return runtime.ToChange(difference);
         var next = PlanFollowUp(difference, cluster, observed);
         if (!runtime.Effects.IsEmpty)

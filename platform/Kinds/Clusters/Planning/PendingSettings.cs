@@ -1,23 +1,19 @@
+using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 
 /// <summary>
-/// Reads the record of a configuration change that timed out before the running brokers had applied it. All Kubernetes
+/// Reads the record of a configuration change that the running brokers or a registry have not applied. All Kubernetes
 /// objects are up to date at that point, so without the record the remaining difference would look like drift. Pure.
 /// </summary>
 public static class PendingSettings
 {
-    /// <summary>An annotation on the brokers' ConfigMap, so that the record survives restarts.</summary>
-    public const string Annotation = MetadataKeys.Prefix + "pending-config";
+    public const string Field = "configPending";
 
-    /// <summary>The reason of the cluster's conditions while the change waits for a retry.</summary>
+    /// <summary>The reason of the conditions while the change waits for a retry.</summary>
     public const string Reason = "ConfigurationPending";
 
-    /// <summary>Returns whether the cluster has the record.</summary>
-    public static bool Exist(KafkaCluster cluster, ObservedState observed) =>
-        observed.Objects.ContainsKey(ResourceType.ConfigMaps)
-        && SettingFiles.BrokerConfigMap(cluster, observed)?.Annotation(Annotation) is not null;
+    /// <summary>Returns whether the resource has the record.</summary>
+    public static bool Exist(KubeObject? live) => live?.Status.Field(Field) is { ValueKind: JsonValueKind.True };
 }

@@ -231,7 +231,7 @@ public static class ClusterStatus
     {
         var areObjectsApplied = WereObjectsApplied(cluster, live) || !HasOutdatedObjects(cluster, live, observed);
         var areReady = areObjectsApplied && nodes.IsSettled;
-        if (areReady && PendingSettings.Exist(cluster, observed))
+        if (areReady && PendingSettings.Exist(live))
         {
             const string Message = "the running brokers have not confirmed the changed configuration";
             return new Health.Retrying(PendingSettings.Reason, Message) { IsRetryPending = true };

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries.Rules;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
@@ -40,6 +41,8 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHel
     public override ImmutableArray<ResourceType> GeneratedTypes => ClusterRenderer.Types;
 
     public override ImmutableArray<string> AllowedAnnotations => [];
+
+    public override ImmutableArray<string> StatusRecords { get; } = [PendingSettings.Field];
 
     public bool StaysReadyWhileHeld => true;
 

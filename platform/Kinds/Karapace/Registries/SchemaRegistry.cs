@@ -50,4 +50,7 @@ public sealed record SchemaRegistryStatus : HttpServiceStatus
 
     [Description(IdLossAcceptances.Description)]
     public IReadOnlyList<string>? AcceptedIdLosses { get; init; }
+
+    [Description("True if spec.compatibility has changed, and the registry has not responded since.")]
+    public bool? ConfigPending { get; init; }
 }
