@@ -11,7 +11,7 @@ namespace GitOpsKafka.Controllers.Clusters.Configuration;
 /// Removes values that Kafka rejected from a cluster's ConfigMaps. Such a value is there if it was written while Kafka
 /// was unavailable, or by a release of GitOpsKafka that did not validate first. Thread-safe.
 /// </summary>
-internal sealed class SettingReverter(IKubernetesApi kubernetes, KubernetesEventRecorder events)
+internal sealed class SettingReverter(IKubernetesApi kubernetes, StatusWriter status, KubernetesEventRecorder events)
 {
     // Source: https://kafka.apache.org/protocol#protocol_error_codes.
     private const int InvalidConfig = 40;
@@ -55,19 +55,16 @@ internal sealed class SettingReverter(IKubernetesApi kubernetes, KubernetesEvent
 
     /// <summary>Removes the record of an earlier rejection, after Kafka has accepted a configuration.</summary>
     public Task ClearAsync(ClusterRun run, ClusterSnapshot snapshot, CancellationToken cancellationToken) =>
-        RecordAsync(run, snapshot, "", cancellationToken);
+        RecordAsync(run, snapshot, [], cancellationToken);
 
     private async Task RecordAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
-        string lines,
+        string[] lines,
         CancellationToken cancellationToken
     )
     {
-        var live = SettingFiles.BrokerConfigMap(run.Cluster, snapshot.Observed);
-        if (live is null || (live.Annotation(SettingFiles.RejectedAnnotation) ?? "") == lines)
-            return;
-        var patch = live.ToAnnotationPatch(SettingFiles.RejectedAnnotation, lines.Length > 0 ? lines : null);
-        await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
+        if (snapshot.Observed.Find(run.Resource.Key) is { } live)
+            await status.WriteRecordAsync(live, SettingFiles.RejectedField, _ => lines, cancellationToken);
     }
 }

@@ -83,7 +83,7 @@ public sealed class ClusterKind
     public override ImmutableArray<string> WorkerAnnotations { get; } =
     [MetadataKeys.Scaling, MetadataKeys.Security, ManagedQuotas.Annotation];
 
-    public override ImmutableArray<string> StatusRecords { get; } = [PendingSettings.Field];
+    public override ImmutableArray<string> StatusRecords { get; } = [PendingSettings.Field, SettingFiles.RejectedField];
 
     public override ImmutableArray<OperationType> Operations { get; } =
     [.. ClusterRequest.All, FinalizationOperation.Instance, CaRotationOperation.Instance];

@@ -467,6 +467,11 @@ public sealed record KafkaClusterStatus
     [Description("True if a change of the dynamic configuration has ended before the running brokers had applied it.")]
     public bool? ConfigPending { get; init; }
 
+    [Description(
+        "The values of spec.config that Kafka last rejected. They are not applied while Kafka cannot validate them."
+    )]
+    public IReadOnlyList<string>? RejectedConfig { get; init; }
+
     [Description("The change of internalTls or authorization. Absent if none is in progress.")]
     public SecurityStatus? Security { get; init; }
 

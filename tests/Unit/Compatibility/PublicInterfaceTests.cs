@@ -27,6 +27,7 @@ public sealed class PublicInterfaceTests
         "metadata gitopskafka.io/pending-config",
         "metadata gitopskafka.io/pods-before-fix",
         "metadata gitopskafka.io/rebalance-reason",
+        "metadata gitopskafka.io/rejected-config",
         "metadata gitopskafka.io/remount",
         "metadata gitopskafka.io/remount-reason",
         "metadata gitopskafka.io/removals-due",

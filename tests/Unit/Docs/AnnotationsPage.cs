@@ -231,7 +231,6 @@ internal static class AnnotationsPage
             "The addresses of the Kubernetes node, if a listener uses node ports.",
         ],
         ["gitopskafka.io/rack", "Kafka pod", "The rack of the Kubernetes node that runs the pod."],
-        ["gitopskafka.io/rejected-config", "ConfigMap of the brokers", "The configuration that Kafka last rejected."],
         [
             "gitopskafka.io/scaling",
             "KafkaCluster",

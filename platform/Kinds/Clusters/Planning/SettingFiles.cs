@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
@@ -18,28 +17,27 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 public static class SettingFiles
 {
     /// <summary>
-    /// An annotation on the brokers' ConfigMap with the lines that Kafka last rejected. It keeps them out of the files
-    /// if the same change is requested again while Kafka is unavailable.
+    /// The field of the status with the lines that Kafka last rejected. It keeps them out of the files if the same change
+    /// is requested again while Kafka is unavailable.
     /// </summary>
-    public const string RejectedAnnotation = MetadataKeys.Prefix + "rejected-config";
+    public const string RejectedField = "rejectedConfig";
 
-    /// <summary>Returns the live ConfigMap that carries <see cref="RejectedAnnotation"/>, if it exists.</summary>
+    /// <summary>Returns the live ConfigMap of the brokers, if it exists.</summary>
     public static KubeObject? BrokerConfigMap(KafkaCluster cluster, ObservedState observed) =>
         ConfigMapOf(new ClusterIdentity(cluster, "").Brokers, observed);
 
-    /// <summary>Returns the value of <see cref="RejectedAnnotation"/> for the desired values of the settings.</summary>
-    public static string RejectedLines(KafkaCluster cluster, IEnumerable<string> names) =>
-        string.Join('\n', names.Select(name => Line(name, cluster.Settings().Text(name))).OfType<string>());
+    /// <summary>Returns the value of <see cref="RejectedField"/> for the desired values of the settings.</summary>
+    public static string[] RejectedLines(KafkaCluster cluster, IEnumerable<string> names) =>
+        [.. names.Select(name => Line(name, cluster.Settings().Text(name))).OfType<string>()];
 
     /// <summary>Returns the lines that Kafka rejected earlier and that the desired cluster would write.</summary>
     public static string[] RejectedEarlier(KafkaCluster cluster, ObservedState observed)
     {
-        var live = BrokerConfigMap(cluster, observed);
-        var rejected = live?.Annotation(RejectedAnnotation)?.Split('\n') ?? [];
+        var rejected = cluster.FindLiveIn(observed)?.Status.Read<string[]>(RejectedField) ?? [];
         return
         [
             .. rejected
-                .Except(Lines(live), StringComparer.Ordinal)
+                .Except(Lines(BrokerConfigMap(cluster, observed)), StringComparer.Ordinal)
                 .Where(line => line == Line(NameOf(line), cluster.Settings().Text(NameOf(line)))),
         ];
     }

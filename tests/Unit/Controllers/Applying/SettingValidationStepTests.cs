@@ -36,8 +36,10 @@ public sealed class SettingValidationStepTests
                 failure.Message,
                 StringComparison.Ordinal
             );
-            // The only write is the annotation that records the rejection.
-            Assert.Equal(["apply ConfigMap/streaming/orders-brokers-config"], writes);
+            Assert.Empty(writes);
+            var live = await _fixture.Platform.Api.GetAsync(Cluster(2000).Manifest.Key, default);
+            var rejected = Assert.Single(live!.Status.Read<string[]>(SettingFiles.RejectedField)!);
+            Assert.Equal("log.cleaner.backoff.ms=2000", rejected);
             Assert.Contains("log.cleaner.backoff.ms=1000", await DataAsync(), StringComparison.Ordinal);
             var reverted = Assert.IsType<Outcome.Applied>(await _fixture.ApplyAsync(Cluster(1000)));
             Assert.Empty(reverted.Effects);
@@ -69,7 +71,8 @@ public sealed class SettingValidationStepTests
 
             Assert.IsType<Outcome.Applied>(await _fixture.ApplyAsync(Cluster(2000)));
 
-            Assert.Null((await ConfigMapAsync()).Annotation(SettingFiles.RejectedAnnotation));
+            var live = await _fixture.Platform.Api.GetAsync(Cluster(2000).Manifest.Key, default);
+            Assert.Null(live!.Status.Field(SettingFiles.RejectedField));
         });
 
     [Fact]
