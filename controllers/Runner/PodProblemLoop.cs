@@ -45,7 +45,8 @@ internal sealed class PodProblemLoop(IKubernetesApi kubernetes, TimeProvider tim
     {
         var (statefulSet, last) = (item.Live, item.State<LastPoll>());
         var pods = PodsOf(statefulSet, item.Observed).ToList();
-        var problems = pods.Select(pod => PodProblems.Find(pod, item.Observed, time.GetUtcNow()))
+        var owner = item.Observed.Find(ResourceKinds.ObjectOf(OwnerOf(statefulSet)!));
+        var problems = pods.Select(pod => PodProblems.Find(pod, item.Observed, time.GetUtcNow(), owner))
             .OfType<PodProblem>()
             .ToList();
         // Every restart removes a pod for a moment, so a pod must be missing in two consecutive polls.

@@ -9,12 +9,6 @@ namespace GitOpsKafka.Platform.Status;
 /// <summary>Finds the reason why a pod of any kind does not run, in the status of the pod and its PVCs. Pure.</summary>
 public static partial class PodProblems
 {
-    /// <summary>
-    /// The annotation with which the worker reports why no machine can reach a volume of an unschedulable pod. It is
-    /// empty if a machine can.
-    /// </summary>
-    public const string StrandedAnnotation = MetadataKeys.Prefix + "stranded";
-
     private const string PodFailing = nameof(PodFailing);
 
     private const string PodUnschedulable = nameof(PodUnschedulable);
@@ -59,12 +53,12 @@ public static partial class PodProblems
     /// message counts only while the worker has not read the volumes. Source: ErrReasonNodeConflict in Kubernetes,
     /// whose text differs between releases.
     /// </summary>
-    public static bool IsVolumeStranded(KubeObject pod)
+    public static bool IsVolumeStranded(KubeObject pod, KubeObject? owner)
     {
         if (SchedulerMessageOf(pod) is not { } message)
             return false;
-        return pod.Annotation(StrandedAnnotation) is { } cause
-            ? cause.Length > 0
+        return UnschedulablePod.Find(owner, pod) is { } known
+            ? known.StrandedBy is not null
             : VolumeAffinityConflict().IsMatch(message) && !UnmetRequirement().IsMatch(message);
     }
 
@@ -81,8 +75,14 @@ public static partial class PodProblems
     public static PodProblem Denied(string message) =>
         new(PodFailing, $"a pod cannot be created: {message}", "raise the quota, or correct the pod template");
 
+    /// <param name="owner">The resource whose status may have an <see cref="UnschedulablePod"/>.</param>
     /// <returns>Null if the pod runs, is starting, is terminating on time or does not exist.</returns>
-    public static PodProblem? Find(KubeObject? pod, ObservedState observed, DateTimeOffset now)
+    public static PodProblem? Find(
+        KubeObject? pod,
+        ObservedState observed,
+        DateTimeOffset now,
+        KubeObject? owner = null
+    )
     {
         if (pod is null)
             return null;
@@ -99,7 +99,7 @@ public static partial class PodProblems
 
         if (pod.IsConditionTrue("Ready"))
             return null;
-        if (machine is null && FindSchedulingProblem(pod, observed, now) is { } unscheduled)
+        if (machine is null && FindSchedulingProblem(pod, owner, observed, now) is { } unscheduled)
             return unscheduled;
         return pod
             .Status.InitContainers.Concat(pod.Status.Containers)
@@ -107,13 +107,18 @@ public static partial class PodProblems
             .FirstOrDefault(problem => problem is not null);
     }
 
-    private static PodProblem? FindSchedulingProblem(KubeObject pod, ObservedState observed, DateTimeOffset now)
+    private static PodProblem? FindSchedulingProblem(
+        KubeObject pod,
+        KubeObject? owner,
+        ObservedState observed,
+        DateTimeOffset now
+    )
     {
         var since = pod.ConditionSince("PodScheduled") ?? TimeAt(pod.Json, "metadata", "creationTimestamp");
         if (!(now - since > Grace))
             return null;
         var (name, message) = (pod.Key.Name, SchedulerMessageOf(pod));
-        if (message is not null && pod.Annotation(StrandedAnnotation) is { Length: > 0 } cause)
+        if (message is not null && UnschedulablePod.Find(owner, pod)?.StrandedBy is { } cause)
             return new PodProblem(PodUnschedulable, $"pod {name} cannot be scheduled: {ToLine(cause)}", RepairMachine);
         // A PVC that waits for its first consumer is also unbound if the pod is unschedulable for another reason.
         var isVolumeAwaited = message?.Contains("volume", StringComparison.OrdinalIgnoreCase) != false;
@@ -128,7 +133,7 @@ public static partial class PodProblems
         return new PodProblem(
             PodUnschedulable,
             $"pod {name} cannot be scheduled: {ToLine(message)}",
-            IsVolumeStranded(pod)
+            IsVolumeStranded(pod, owner)
                 ? $"check the cordon and the taints of the machine with its volume; {RepairMachine}"
                 : "add a machine that fits the pod, or change its requirements"
         );

@@ -71,7 +71,7 @@ internal sealed class FailureObserver(IKubernetesApi kubernetes, DiskHistory dis
         }
     }
 
-    /// <summary>Returns the value of <see cref="Platform.Status.PodProblems.StrandedAnnotation"/> for a pod.</summary>
+    /// <summary>Returns why no machine can reach a volume of a pod, or an empty text if a machine can.</summary>
     /// <returns>
     /// Null if no PVC is bound, or if the worker's role may not read the PersistentVolumes or the Nodes.
     /// </returns>

@@ -21,6 +21,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
 
@@ -83,7 +84,8 @@ public sealed class ClusterKind
     public override ImmutableArray<string> WorkerAnnotations { get; } =
     [MetadataKeys.Scaling, MetadataKeys.Security, ManagedQuotas.Annotation];
 
-    public override ImmutableArray<string> StatusRecords { get; } = [PendingSettings.Field, SettingFiles.RejectedField];
+    public override ImmutableArray<string> StatusRecords { get; } =
+    [PendingSettings.Field, SettingFiles.RejectedField, UnschedulablePod.Field];
 
     public override ImmutableArray<OperationType> Operations { get; } =
     [.. ClusterRequest.All, FinalizationOperation.Instance, CaRotationOperation.Instance];

@@ -472,6 +472,9 @@ public sealed record KafkaClusterStatus
     )]
     public IReadOnlyList<string>? RejectedConfig { get; init; }
 
+    [Description("The pods that cannot be scheduled, and whose volumes the worker has checked.")]
+    public IReadOnlyList<UnschedulablePod>? UnschedulablePods { get; init; }
+
     [Description("The change of internalTls or authorization. Absent if none is in progress.")]
     public SecurityStatus? Security { get; init; }
 

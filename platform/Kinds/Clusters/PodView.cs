@@ -125,7 +125,7 @@ public sealed record PodView(
                 || DetachedPods.IsDetached(pod, statefulSet)
                 || (pod.IsTerminating && DetachedPods.ControllerOf(pod) is null)
             )
-            .Select(Of)
+            .Select(pod => OfPod(pod, observed))
             .OrderBy(pod => pod.Ordinal);
 
     /// <summary>Returns the pods of all pools of brokers, including the pools that are being removed.</summary>
@@ -136,7 +136,7 @@ public sealed record PodView(
     internal static IEnumerable<PodView> FindByRole(NodeRoleView role, ObservedState observed) =>
         from pod in observed.InNamespace(ResourceType.Pods, role.Identity.Namespace)
         where pod.Label(MetadataKeys.Cluster) == role.Identity.Name && IsNamedAfter(role.Name, pod)
-        select Of(pod);
+        select OfPod(pod, observed);
 
     /// <summary>
     /// Returns whether the pod was created from the newest template that the StatefulSet controller has observed.
@@ -204,7 +204,14 @@ public sealed record PodView(
     private static string? VariableOf(KubeObject pod, string name) =>
         KafkaContainerOf(pod).At("env").Items().FirstOrDefault(variable => variable.Text("name") == name).Text("value");
 
-    private static PodView Of(KubeObject pod) => (PodView)(pod.Parsed ??= Read(pod));
+    private static PodView OfPod(KubeObject pod, ObservedState observed)
+    {
+        var view = (PodView)(pod.Parsed ??= Read(pod));
+        if (view.NodeName is not null)
+            return view;
+        var cluster = new ObjectKey(ResourceKinds.Clusters, pod.Key.Namespace, pod.Label(MetadataKeys.Cluster) ?? "");
+        return view with { IsVolumeStranded = PodProblems.IsVolumeStranded(pod, observed.FindIfObserved(cluster)) };
+    }
 
     private static PodView Read(KubeObject pod) =>
         new(
@@ -251,7 +258,6 @@ public sealed record PodView(
             FailureReason = KafkaPodState.FailureReasonOf(pod),
             IsStarting = KafkaPodState.IsStarting(pod),
             IsMachineNotReady = PodProblems.IsMachineNotReady(pod),
-            IsVolumeStranded = PodProblems.IsVolumeStranded(pod),
             HasNeverRun = KafkaPodState.HasNeverRun(pod),
             ReadyTransitionTime = pod.ConditionSince("Ready"),
         };

@@ -193,11 +193,6 @@ internal static class AnnotationsPage
         ],
         ["gitopskafka.io/cluster-id", "PVC of a controller", "The ID of a cluster that has migrated from ZooKeeper."],
         [
-            "gitopskafka.io/stranded",
-            "Kafka or ZooKeeper pod",
-            "Records why no machine can reach a volume of an unschedulable pod. It is empty if a machine can.",
-        ],
-        [
             "gitopskafka.io/log-levels",
             "Kafka or Kafka Connect pod",
             "Records that the worker manages the log levels of the pod.",

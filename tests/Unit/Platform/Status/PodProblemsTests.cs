@@ -105,7 +105,7 @@ public sealed class PodProblemsTests
 
         Assert.Null(PodProblems.Find(pod, WithPvc(phase), Created.AddSeconds(59)));
         Assert.Contains(step, problem?.NextStep, StringComparison.Ordinal);
-        Assert.Equal(isStranded, PodProblems.IsVolumeStranded(pod));
+        Assert.Equal(isStranded, PodProblems.IsVolumeStranded(pod, owner: null));
     }
 
     /// <summary>The scheduler sets no condition while it waits for the provisioner.</summary>
