@@ -11,7 +11,6 @@ using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Controllers.Connectors;
 
@@ -67,7 +66,6 @@ internal sealed class OffsetChanger(
                 .Objects.GetValueOrDefault(ResourceType.KafkaOperations, [])
                 .ContainsKey(request.Key.Under(request.Parent))
             || OffsetRequests.FindRecord(connector, observed) is not null
-            || ServerPolicy.Of(connector.ConnectKey, observed).IsReadOnly
         )
             return null;
 

@@ -69,6 +69,19 @@ public sealed class OffsetRequestTests : ServiceScenario
         });
 
     [Fact]
+    public void Request_of_a_connector_that_was_created_in_the_mode_Observe_stays_skipped() =>
+        Platform.Run(async () =>
+        {
+            await CommitAsync(Service(Legacy, "mode: Observe"), Connector(Reset));
+            await CommitAsync(Service(Legacy, "mode: Observe"), Connector($"tasksMax: 2, {Reset}"));
+
+            await CommitConnectorAsync($"tasksMax: 2, {Reset}");
+            await Platform.WaitAsync(minutes: 5);
+
+            Assert.Equal(["first Skipped"], Results);
+        });
+
+    [Fact]
     public void Recreated_resource_does_not_apply_an_earlier_id() =>
         Platform.Run(async () =>
         {
