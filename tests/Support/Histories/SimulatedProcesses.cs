@@ -27,11 +27,11 @@ using GitOpsKafka.Reconciler.Sources;
 using GitOpsKafka.Tests.Support.Faults;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Worker;
-using Loop = System.Func<System.Threading.CancellationToken, System.Threading.Tasks.Task>;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Loop = System.Func<System.Threading.CancellationToken, System.Threading.Tasks.Task>;
 
 namespace GitOpsKafka.Tests.Support.Histories;
 

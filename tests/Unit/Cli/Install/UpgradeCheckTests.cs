@@ -83,6 +83,20 @@ public sealed class UpgradeCheckTests : InstallTestBase
         Assert.Equal(mustFinish, UpgradeCheck.Find([topic]).Count == 1);
     }
 
+    [Theory]
+    [InlineData("Reconciling", "ConfigurationPending", true)]
+    [InlineData("Stalled", "RefusedByKafka", true)]
+    [InlineData("Reconciling", "NodesNotReady", false)]
+    public void Configuration_that_only_an_annotation_records_must_finish(string type, string reason, bool mustFinish)
+    {
+        var condition = JsonNode.Parse($$"""{"type": "{{type}}", "status": "True", "reason": "{{reason}}"}""");
+        var cluster = Edit("523cb95e", "KafkaCluster", "audit", json =>
+            json["status"]!["conditions"] = new JsonArray(condition)
+        );
+
+        Assert.Equal(mustFinish, UpgradeCheck.Find([cluster]).Count == 1);
+    }
+
     private static bool IsResource(KubeObject live) => live.Key.Type.Group == ResourceKinds.Group;
 
     private static KubeObject Edit(string release, string kind, string name, Action<JsonObject> edit)
