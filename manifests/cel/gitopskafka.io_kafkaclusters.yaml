@@ -3642,6 +3642,9 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
+              configPending:
+                description: True if a change of the dynamic configuration has ended before the running brokers had applied it.
+                type: boolean
               desiredBrokers:
                 description: Number of desired brokers, including those of all pools.
                 type: integer
@@ -3788,6 +3791,12 @@ spec:
                 description: Number of desired ZooKeeper servers that are ready. Set while the cluster can use them.
                 type: integer
                 format: int32
+              rejectedConfig:
+                description: The values of spec.config that Kafka last rejected. They are not applied while Kafka cannot validate them.
+                type: array
+                items:
+                  type: string
+                x-kubernetes-list-type: atomic
               releases:
                 description: Release information that the brokers report for each image in use, and for earlier releases that have no catalog. Set only in KRaft mode.
                 type: array
@@ -3876,6 +3885,23 @@ spec:
                   window:
                     description: Period that the figures cover, such as 30d.
                     type: string
+              unschedulablePods:
+                description: The pods that cannot be scheduled, and whose volumes the worker has checked.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    strandedBy:
+                      description: Why no machine can reach a volume of the pod. Absent if a machine can.
+                      type: string
+                    uid:
+                      description: UID of the pod.
+                      type: string
+                  required:
+                  - uid
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - uid
               version:
                 description: Lowest Kafka version that any node runs. If the version that the brokers report conflicts with spec.version and the image tag, only the release line is shown, such as 4.2. The patch number comes from the image tag or spec.version, and is not verified.
                 type: string

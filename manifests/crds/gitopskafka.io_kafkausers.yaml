@@ -491,9 +491,26 @@ spec:
                     items:
                       type: string
                     x-kubernetes-list-type: atomic
-              listenerRevisions:
-                description: Counts the changes of the address or protocol of each listener in the Secret, such as scram=1.
-                type: string
+              endpoints:
+                description: The listeners for which the Secret has client properties.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    bootstrapServers:
+                      description: Value of the bootstrap.servers client property.
+                      type: string
+                    listener:
+                      description: Name of the listener.
+                      type: string
+                    securityProtocol:
+                      description: Value of the security.protocol client property.
+                      type: string
+                  required:
+                  - listener
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - listener
               observedGeneration:
                 description: The metadata.generation that this status is based on.
                 type: integer

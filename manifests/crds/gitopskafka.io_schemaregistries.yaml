@@ -807,6 +807,9 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
+              configPending:
+                description: True if spec.compatibility has changed, and the registry has not responded since.
+                type: boolean
               highestIds:
                 description: The highest schema ID that a Schema has recorded, for each context. It shows whether the registry has lost its data, also after that Schema is deleted.
                 type: array

@@ -436,10 +436,10 @@ spec:
                       enum:
                       - Skipped
                       - TopicRecreated
-                      - RetentionTooShort
                       - LogTruncated
                       - TopicDeleted
                       - Unverified
+                      - RetentionTooShort
                     topic:
                       description: Name of the topic in the source.
                       type: string
