@@ -3,14 +3,11 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Migrations.Clusters;
 using GitOpsKafka.Controllers.Migrations.Groups;
 using GitOpsKafka.Controllers.Migrations.Users;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Controllers.Migrations;
 
@@ -77,7 +74,7 @@ internal static class UpgradeCheck
                     ?? UnrecordedResets.Find(live, records)
                     ?? UnrecordedRotations.Find(live)
                     ?? FindRepair(live)
-                    ?? FindConfiguration(live)
+                    ?? UnrecordedSettings.Find(live)
                 )
                 .OfType<UnfinishedOperation>(),
             .. byGroup[ResourceType.Secrets.Group]
@@ -96,24 +93,6 @@ internal static class UpgradeCheck
                 "wait until it has finished, or cancel it with 'gitopskafka operations cancel'"
             )
             : null;
-
-    /// <summary>Until 0.2.0, generated objects recorded a configuration that was pending or rejected.</summary>
-    private static UnfinishedOperation? FindConfiguration(KubeObject live)
-    {
-        var isPending =
-            live.FindTrueCondition("Reconciling")?.Reason == PendingSettings.Reason && !PendingSettings.Exist(live);
-        var isRejected =
-            live.Key.Type.Kind == KafkaCluster.KindName
-            && live.FindTrueCondition("Stalled")?.Reason == ExternalReasons.RefusedByKafka
-            && live.Status.Field(SettingFiles.RejectedField) is null;
-        return isPending || isRejected
-            ? new UnfinishedOperation(
-                ResourceKinds.ResourceOf(live.Key),
-                "its last change is pending or was rejected",
-                "correct or revert that change, and wait until the resource is Ready"
-            )
-            : null;
-    }
 
     /// <summary>Releases before 0.2.0 recorded a delay and a handover only in the condition.</summary>
     private static UnfinishedOperation? FindRemoval(KubeObject live)

@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -104,7 +103,7 @@ internal sealed class TopicLossGuard(
         && ResourceKey.TryParse(awaited, out var restore)
         && await observer.GetLiveAsync(restore, cancellationToken) is { } live
         && live.IsConditionTrue("Ready")
-        && (ResourceJson.Read<KafkaRestore>(live.Json).Status?.UntouchedTopics ?? [])
+        && (live.Status.Read<List<string>>("untouchedTopics") ?? [])
             is { Count: < RestoreReport.MaxUntouchedTopics } untouched
         && !untouched.Contains(topic.TopicName);
 
