@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Net;
 using GitOpsKafka.Adapters.AuditCheckpoints;
+using GitOpsKafka.Adapters.Leases;
 using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -23,6 +24,7 @@ internal sealed class OwnershipCheck(IKubernetesApi kubernetes, NameConflicts? c
         (ResourceType.ConfigMaps, SignedCheckpoint.ConfigMapName),
         (ResourceType.ConfigMaps, EventCluster.RequestsName),
         (ResourceType.ConfigMaps, RepositoryConfigMap.Name),
+        (ResourceType.Leases, Lease.RunName),
     ];
 
     /// <summary>
