@@ -36,6 +36,7 @@ internal sealed class UserController(
     CertificateNames certificateNames,
     UserOwnership ownership,
     TakeoverGuard takeovers,
+    CredentialTypeGuard credentialTypes,
     BrokerPropagation propagation,
     ReconciledSecrets reconciled,
     UserWriter users,
@@ -74,6 +75,13 @@ internal sealed class UserController(
         // The cache may not show the last manifest yet.
         if (run.Resource is { IsAssumed: true, Live: not null } && ResourceApplier.MustApply(run))
             run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
+        if (await credentialTypes.CheckAsync(run, cancellationToken) is { } unapproved)
+        {
+            // A revert then continues an unfinished change, so the revoked ACLs return without counting as drift.
+            await ReportAsync(run, new Health.Stalled(unapproved.Reason, unapproved.Message), cancellationToken);
+            return unapproved;
+        }
+
         if (await predecessors.CompleteRenameAsync(run, cancellationToken) is not { } name)
             return null;
         var health = new Health.Progressing("Progressing", $"replacing Secret {name}");

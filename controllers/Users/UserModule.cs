@@ -28,6 +28,7 @@ internal static class UserModule
             .AddSingleton<UserHistories>()
             .AddBackgroundStep<PostponedRemovals>()
             .AddSingleton<TakeoverGuard>()
+            .AddSingleton<CredentialTypeGuard>()
             .AddSingleton<UserOwnership>()
             .AddSingleton<UserReader>()
             .AddSingleton<UserWriter>()

@@ -139,7 +139,7 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
             return predicted;
         var exemption = kind.FindExemption(predicted.Result);
         if (exemption is null)
-            return predicted;
+            return !Consent.IsAssumed && live is not null && kind.HasUrgentPart(change, live) ? null : predicted;
         // Only a worker can check the exemption, and it reports the need in the status.
         return Consent.IsAssumed ? predicted with { Reason = $"{predicted.Reason}, unless {exemption}" } : null;
     }

@@ -104,6 +104,12 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <param name="result">What an approval of the loss would name.</param>
     internal virtual string? FindExemption(string result) => null;
 
+    /// <summary>
+    /// Returns whether a change that lacks its approval has a part that must not wait. A worker then applies that part,
+    /// and reports the missing approval. Default false.
+    /// </summary>
+    internal virtual bool HasUrgentPart(Change change, KubeObject live) => false;
+
     /// <summary>Returns whether an approval accepts a past loss, and the status does not show that yet. Default false.</summary>
     internal virtual bool AcceptsLossWith(GrantedApproval granted, KubeObject live) => false;
 

@@ -84,6 +84,10 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
     internal override string? FindExemption(string result) =>
         CredentialRules.IsTypeChange(result) ? null : "the user's Secret already exists";
 
+    /// <summary>Access that an edit removes must end, even if its new type of credential waits.</summary>
+    internal override bool HasUrgentPart(Change change, KubeObject live) =>
+        FindUserWithChangedAcls(change) is not null && CredentialTypes.FindChange(live, change.Desired!) is not null;
+
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 
     public object? SelectView(Resource resource, ObservedState observed)

@@ -25,13 +25,8 @@ internal static class UserRisks
             yield return new Hazard(RiskClass.AccessLoss, Print.Count(count, "ACL change"));
         foreach (var hazard in RateFirstAcl(after.Except(before), user, context))
             yield return hazard;
-        if (FindLostCredential(previous, user) is { } cause)
-            yield return new Hazard(RiskClass.AccessLoss, cause)
-            {
-                Result = IsIssued(previous, (context.FindLive(user.Key) as KafkaUser)?.Status)
-                    ? CredentialRules.FindTypeChange(previous, user)
-                    : null,
-            };
+        if (RateLostCredential(previous, user, (context.FindLive(user.Key) as KafkaUser)?.Status) is { } loss)
+            yield return loss;
         else if (
             previous.Spec.Authentication is not null
             && UserSecrets.IsUnused(user, UserSecrets.KeyOf(previous).Name)
@@ -40,6 +35,15 @@ internal static class UserRisks
         if (QuotaRisks.IsStricter(UserPlanning.ToLimits(previous.Spec.Quotas), UserPlanning.ToLimits(user.Spec.Quotas)))
             yield return QuotaRisks.LowerQuota;
     }
+
+    /// <returns>Null if the clients can keep their credential. Only a change of its type has a result to approve.</returns>
+    public static Hazard? RateLostCredential(KafkaUser previous, KafkaUser user, KafkaUserStatus? status) =>
+        FindLostCredential(previous, user) is { } cause
+            ? new Hazard(RiskClass.AccessLoss, cause)
+            {
+                Result = IsIssued(previous, status) ? CredentialRules.FindTypeChange(previous, user) : null,
+            }
+            : null;
 
     /// <summary>A user without a credential of its own is a principal whose clients may be running already.</summary>
     public static IEnumerable<Hazard> OfNew(KafkaUser user, RiskContext context)

@@ -122,6 +122,37 @@ public sealed class TakeoverApprovalTests
             AssertReady(platform);
         });
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Removed_ACL_does_not_wait_with_another_credential_type(bool isApproved) =>
+        RunWithPrincipal("other", async platform =>
+        {
+            const string ReadsOrders = "acls: [{resource: {type: topic, name: orders}, operations: [Read]}]";
+            var original = Manifest($"{Generated}, {ReadsLedger}");
+            await platform.CommitAsync(File, original);
+            await platform.CommitAsync(File, WithApproval(Manifest(ReadsLedger), $"authentication=none{Until}"));
+            await platform.CommitAsync(File, original);
+            var password = platform.Kafka.Users.PasswordOf("export")!;
+
+            await platform.CommitAsync(File, WithApproval(Manifest(ReadsOrders), $"authentication=none{Until}"));
+            await platform.WaitAsync(minutes: 10);
+
+            Assert.Equal(NeededApproval.Code, platform.BlockOf(Export)?.Code);
+            Assert.True(platform.Kafka.Accepts("export", password));
+            Assert.Empty(platform.Kafka.Users.View("export")["export"].Acls);
+
+            if (isApproved)
+                await platform.AnnotateAsync(Export, platform.SuggestionOf(Export));
+            else
+                await platform.CommitAsync(File, original);
+
+            AssertReady(platform);
+            Assert.Equal(!isApproved, platform.Kafka.Accepts("export", password));
+            var acl = Assert.Single(platform.Kafka.Users.View("export")["export"].Acls);
+            Assert.Equal(isApproved ? "orders" : "ledger", acl.Resource.Name);
+        });
+
     [Fact]
     public void Removal_of_a_waiting_user_leaves_the_principal_unchanged() =>
         RunWithPrincipal("export", async platform =>

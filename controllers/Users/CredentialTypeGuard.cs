@@ -1,0 +1,32 @@
+using GitOpsKafka.Controllers.Approvals;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Users;
+
+/// <summary>
+/// Keeps a manifest with another authentication type from being applied without an approval. The access that it removes
+/// ends nevertheless. Thread-safe.
+/// </summary>
+internal sealed class CredentialTypeGuard(UserReader reader, AclRevoker revoker, ApprovalGuard approvals)
+{
+    /// <returns>The failure of the change; null if its manifest may be applied.</returns>
+    public async Task<StepResult.Failed?> CheckAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        if (
+            run.Resource.Live is not { } live
+            || !ResourceApplier.MustApply(run)
+            || CredentialTypes.FindChange(live, run.Desired) is not { } needed
+            || run.IsApproved(needed.Result)
+        )
+            return null;
+
+        // The report ends the retries, so it must follow the revocation.
+        var user = (KafkaUser)run.Desired.Value;
+        var observed = await run.Dependency.ProbeAsync(() => reader.ObserveAsync(run, user, cancellationToken));
+        if (run.Plan(observed) is { Blocked: null } change)
+            await revoker.RevokeAsync(run, change, cancellationToken);
+        return await approvals.CheckAsync(run, needed, cancellationToken) is { } block ? new(block) : null;
+    }
+}
