@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Users;
@@ -25,7 +26,17 @@ internal sealed class CredentialTypeGuard(UserReader reader, AclRevoker revoker,
         // The report ends the retries, so it must follow the revocation.
         var user = (KafkaUser)run.Desired.Value;
         var observed = await run.Dependency.ProbeAsync(() => reader.ObserveAsync(run, user, cancellationToken));
-        if (run.Plan(observed) is { Blocked: null } change)
+        var current = ResourceJson.Read<KafkaUser>(live.Json);
+        // The names of the current credential must keep the ACLs that both versions have.
+        var restricted = user with
+        {
+            Metadata = user.Metadata with { Annotations = current.Metadata.Annotations },
+            Spec = current.Spec with { Acls = user.Spec.Acls },
+        };
+        var change = Planner.PlanOne(run.Desired with { Value = restricted }, run.Request.Cause.ActiveCommit, observed);
+        if (change?.Blocked is { } blocked)
+            return new(blocked);
+        if (change is not null)
             await revoker.RevokeAsync(run, change, cancellationToken);
         return await approvals.CheckAsync(run, needed, cancellationToken) is { } block ? new(block) : null;
     }

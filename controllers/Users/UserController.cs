@@ -72,16 +72,12 @@ internal sealed class UserController(
 
     protected override async Task<StepResult?> CheckAsync(ChangeRun run, CancellationToken cancellationToken)
     {
-        // The cache may not show the last manifest yet.
-        if (run.Resource is { IsAssumed: true, Live: not null } && ResourceApplier.MustApply(run))
+        // The cache may not show the last manifest yet, which has the type of the credential and the name of its Secret.
+        var isNew = run is { Request.Operation: ChangeOperation.Create, Resource.Live: null };
+        if (run.Resource.IsAssumed && !isNew)
             run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
         if (await credentialTypes.CheckAsync(run, cancellationToken) is { } unapproved)
-        {
-            // A revert then continues an unfinished change, so the revoked ACLs return without counting as drift.
-            await ReportAsync(run, new Health.Stalled(unapproved.Reason, unapproved.Message), cancellationToken);
             return unapproved;
-        }
-
         if (await predecessors.CompleteRenameAsync(run, cancellationToken) is not { } name)
             return null;
         var health = new Health.Progressing("Progressing", $"replacing Secret {name}");

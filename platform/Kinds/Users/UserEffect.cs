@@ -90,7 +90,14 @@ public abstract record UserEffect : Effect
                 .ToList();
             var revoked = Removed.Where(acl =>
                 acl.Permission == AclPermission.Allow
-                && !grants.Exists(grant => AclRisks.Overlap(grant.Resource, acl.Resource))
+                && !grants.Exists(grant =>
+                    AclRisks.Overlap(grant.Resource, acl.Resource)
+                    && (
+                        grant.Operation == acl.Operation
+                        || grant.Operation == AclOperation.All
+                        || acl.Operation == AclOperation.All
+                    )
+                )
             );
             return new AlterAcls(User, [.. Added.Except(grants)], [.. revoked]);
         }

@@ -141,16 +141,35 @@ public sealed class TakeoverApprovalTests
             Assert.Equal(NeededApproval.Code, platform.BlockOf(Export)?.Code);
             Assert.True(platform.Kafka.Accepts("export", password));
             Assert.Empty(platform.Kafka.Users.View("export")["export"].Acls);
+            Assert.True(platform.Find(Export)!.IsConditionTrue("Ready"));
 
             if (isApproved)
                 await platform.AnnotateAsync(Export, platform.SuggestionOf(Export));
             else
                 await platform.CommitAsync(File, original);
+            await platform.WaitAsync(minutes: 10);
 
             AssertReady(platform);
             Assert.Equal(!isApproved, platform.Kafka.Accepts("export", password));
             var acl = Assert.Single(platform.Kafka.Users.View("export")["export"].Acls);
             Assert.Equal(isApproved ? "orders" : "ledger", acl.Resource.Name);
+        });
+
+    [Fact]
+    public void Rotated_name_keeps_its_other_ACLs_while_another_credential_type_waits() =>
+        RunWithPrincipal("other", async platform =>
+        {
+            const string Both = "acls: [{resource: {type: topic, name: ledger}, operations: [Read, Write]}]";
+            var withoutPassword = WithApproval(Manifest(ReadsLedger), $"authentication=none{Until}");
+            await platform.CommitAsync(File, Manifest($"{Generated}, {Both}"));
+            await platform.CommitAsync(File, withoutPassword);
+            await platform.CommitAsync(File, Manifest($"{Graceful}, {Both}"));
+            await platform.AnnotateAsync(Export, "1", MetadataKeys.Rotate);
+
+            await platform.CommitAsync(File, withoutPassword);
+
+            Assert.Equal(NeededApproval.Code, platform.BlockOf(Export)?.Code);
+            Assert.Equal(ReadLedger, Assert.Single(platform.Kafka.Users.View("export_alt")["export_alt"].Acls));
         });
 
     [Fact]
