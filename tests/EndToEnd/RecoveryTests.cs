@@ -345,9 +345,18 @@ public sealed class RecoveryTests(RealPlatform platform, ITestOutputHelper outpu
         var count = clients.Acknowledged.Count;
         await WaitUntilAsync(() => clients.Acknowledged.Count > count, "the producer to continue");
         var (value, _) = clients.Acknowledged.ElementAt(count);
+        // A new consumer shows whether Kafka has the records, regardless of how the running one recovers.
+        var stored = clients.ReadAll();
+        Assert.Equal(Deposits, stored[..Deposits.Count]);
+        Assert.Contains(value, stored);
         try
         {
             await WaitUntilAsync(() => clients.Received.Contains(value), $"the consumer to receive {value}");
+        }
+        catch (Exception)
+        {
+            output.WriteLine(clients.ConsumerLog);
+            throw;
         }
         finally
         {

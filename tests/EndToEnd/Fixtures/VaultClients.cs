@@ -17,9 +17,12 @@ internal sealed class VaultClients(string bootstrapServers, string caPem, string
     /// </summary>
     private const string StaleEpochMessage = "ignoring outdated metadata update";
 
+    private const int MaxLogLines = 300;
+
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
 
+    private readonly ConcurrentQueue<string> _consumerLog = [];
     private readonly CancellationTokenSource _stop = new();
     private readonly ConcurrentBag<Task> _running = [];
     private int _sent;
@@ -35,6 +38,9 @@ internal sealed class VaultClients(string bootstrapServers, string caPem, string
 
     /// <summary>The records that the background consumer has received, in order.</summary>
     public ConcurrentQueue<string> Received { get; } = [];
+
+    /// <summary>The last lines that librdkafka has logged for the background consumer, which never reports a stall.</summary>
+    public string ConsumerLog => string.Join('\n', _consumerLog);
 
     /// <summary>Starts a producer that sends one new record after another, whether or not the last one failed.</summary>
     public void StartProducer() => _running.Add(ProduceAsync());
@@ -185,11 +191,19 @@ internal sealed class VaultClients(string bootstrapServers, string caPem, string
             EnableAutoCommit = false,
             EnablePartitionEof = reportsEnd,
             FetchWaitMaxMs = reportsEnd ? 10 : null,
-            Debug = "topic",
+            Debug = run is null ? null : "topic,broker,cgrp",
         };
-        return new ConsumerBuilder<Ignore, string>(config)
-            .SetLogHandler((_, log) => CancelOnStaleEpoch(run, log))
-            .Build();
+        return new ConsumerBuilder<Ignore, string>(config).SetLogHandler((_, log) => Observe(run, log)).Build();
+    }
+
+    private void Observe(CancellationTokenSource? run, LogMessage log)
+    {
+        if (run is null)
+            return;
+        _consumerLog.Enqueue($"{DateTimeOffset.UtcNow:T} {log.Facility} {log.Message}");
+        if (_consumerLog.Count > MaxLogLines)
+            _consumerLog.TryDequeue(out _);
+        CancelOnStaleEpoch(run, log);
     }
 
     public ClientConfig Connection() =>
