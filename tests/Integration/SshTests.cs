@@ -80,7 +80,22 @@ public sealed class SshTests : IAsyncLifetime
         using var missingRepository = CreateFollower("/nowhere.git");
 
         Assert.Equal("AuthenticationFailed", (await unauthorized.AssertReadFailsAsync()).Reason);
-        Assert.Equal("RepositoryNotFound", (await missingRepository.AssertReadFailsAsync()).Reason);
+        var missing = await missingRepository.AssertReadFailsAsync();
+        Assert.Equal("RepositoryNotFound", missing.Reason);
+        Assert.Contains("'/nowhere.git' does not appear to be a git repository", missing.Message);
+    }
+
+    [SkippableFact]
+    public async Task Rsa_key_does_not_try_SHA1()
+    {
+        Skip.If(SshServer.SkipReason is not null, SshServer.SkipReason);
+        _origin.Commit("main", ("orders.yaml", "orders"));
+        using var follower = CreateFollower(_origin.Path, keyFile: Server.RsaKeyFile);
+
+        await follower.ReadAsync();
+
+        Assert.Equal(["orders.yaml=orders"], follower.Files);
+        Assert.DoesNotContain("not in PubkeyAcceptedAlgorithms", Server.Log);
     }
 
     private GitSourceFixture CreateFollower(string path, string? keyFile = null, string? knownHostsFile = null) =>

@@ -23,8 +23,14 @@ public sealed class SshServer : IAsyncDisposable
     /// <summary>Why the tests cannot log in to a server, or null if they can.</summary>
     public static string? SkipReason => TestDependencies.Current.SshSkipReason ?? DescribeMissingLoginShell();
 
-    /// <summary>The only private key that the server accepts.</summary>
+    /// <summary>The end of the log of sshd.</summary>
+    public string Log => _process!.ReadLogTail();
+
+    /// <summary>An Ed25519 key that the server accepts.</summary>
     public string KeyFile => _folder.File("client");
+
+    /// <summary>An RSA key that the server accepts, but not with SHA-1. It is also one of its host keys.</summary>
+    public string RsaKeyFile => _folder.File("host-2");
 
     /// <summary>A private key that the server does not accept.</summary>
     public string UnauthorizedKeyFile => _folder.File("stranger");
@@ -162,7 +168,8 @@ public sealed class SshServer : IAsyncDisposable
             ListenAddress {_port.Address}
             HostKey {_folder.File("host-1")}
             HostKey {_folder.File("host-2")}
-            AuthorizedKeysFile {_folder.File("client.pub")}
+            AuthorizedKeysFile {_folder.File("client.pub")} {RsaKeyFile}.pub
+            PubkeyAcceptedAlgorithms -ssh-rsa
             PermitRootLogin prohibit-password
             PasswordAuthentication no
             StrictModes no

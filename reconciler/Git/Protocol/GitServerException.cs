@@ -2,7 +2,7 @@ using System.Text;
 
 namespace GitOpsKafka.Reconciler.Git.Protocol;
 
-/// <summary>An error that the Git server reported in an ERR packet or on the error side-band.</summary>
+/// <summary>An error that the Git server reported in an ERR packet, on the error side-band or on the standard error.</summary>
 internal sealed class GitServerException(string message) : Exception(message)
 {
     private const int MaxLength = 500;

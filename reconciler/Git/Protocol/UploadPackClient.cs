@@ -26,6 +26,7 @@ internal sealed class UploadPackClient(
         "not be found",
         "no such",
         "not exist",
+        "not appear to be a git repository",
     ];
     private static readonly string[] DeniedTexts = ["denied", "permission", "unauthorized", "authenticat", "forbidden"];
 

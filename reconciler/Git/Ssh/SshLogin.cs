@@ -3,6 +3,7 @@ using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Ports;
 using Renci.SshNet;
 using Renci.SshNet.Common;
+using Renci.SshNet.Security;
 
 namespace GitOpsKafka.Reconciler.Git.Ssh;
 
@@ -72,11 +73,11 @@ internal sealed class SshLogin(string privateKey, string knownHosts, string loca
         }
     }
 
-    private PrivateKeyFile LoadKey()
+    private Sha1Last LoadKey()
     {
         try
         {
-            return SshPrivateKey.Read(privateKey);
+            return new Sha1Last(SshPrivateKey.Read(privateKey));
         }
         catch (Exception failure)
         {
@@ -97,4 +98,14 @@ internal sealed class SshLogin(string privateKey, string knownHosts, string loca
                 + "compare the output of ssh-keyscan with the key that the server's operator publishes, and add it",
             inner
         );
+
+    /// <summary>
+    /// SSH.NET tries an RSA key with SHA-1 first. GitHub accepts that login and then refuses the fetch, so SHA-1 is left
+    /// for the servers that know nothing else.
+    /// </summary>
+    private sealed class Sha1Last(PrivateKeyFile key) : IPrivateKeySource
+    {
+        public IReadOnlyCollection<HostAlgorithm> HostKeyAlgorithms { get; } =
+        [.. key.HostKeyAlgorithms.OrderBy(algorithm => algorithm.Name == "ssh-rsa")];
+    }
 }

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Reconciler.Git.Protocol;
 using Renci.SshNet;
 
 namespace GitOpsKafka.Reconciler.Git.Ssh;
@@ -41,10 +42,21 @@ internal sealed class SshResponseStream(SshCommand command) : Stream
 
     private int ReadOutput(Span<byte> buffer) =>
         command.OutputStream.Length + command.ExtendedOutputStream.Length <= MaxBufferedBytes
-            ? command.OutputStream.Read(buffer)
+            ? ReadOrExplain(buffer)
             : throw new DesiredSourceException(
                 GitReason.RepositoryTooLarge,
                 $"the server sent {MaxBufferedBytes} bytes faster than they could be stored: "
                     + "move large files out of the repository, or use https://"
             );
+
+    /// <summary>A server that ends the command early, as for a key without access, says why on the standard error.</summary>
+    private int ReadOrExplain(Span<byte> buffer)
+    {
+        var count = command.OutputStream.Read(buffer);
+        if (count > 0 || buffer.IsEmpty || command.ExtendedOutputStream.Length == 0)
+            return count;
+        var error = new byte[command.ExtendedOutputStream.Length];
+        command.ExtendedOutputStream.ReadExactly(error);
+        throw GitServerException.From(error);
+    }
 }
