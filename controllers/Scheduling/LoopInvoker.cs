@@ -2,9 +2,11 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.Scheduling;
@@ -45,6 +47,8 @@ internal sealed class LoopInvoker(
         var result = LoopResult.Retry;
         try
         {
+            var subject = ResourceKinds.Find(item.Live.Key.Type.Kind) is null ? loop.OwnerOf(item.Live) : item.Resource;
+            LoopActivity.Current = subject is null ? null : new LoopActivity(loop.Settings.Activity, subject);
             result = await loop.ReconcileAsync(item, cancellationToken);
             if (!result.IsRetry)
                 _failures.Clear(item.Live);

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Controllers.Writes;
 
 /// <summary>
-/// Records in the audit log the writes to Kafka, Kafka Connect and certificates that belong to no change. The first
+/// Records in the audit log the writes to Kafka, Kafka Connect and Kubernetes that belong to no change. The first
 /// event is durable before the write is sent, and the second has the result. A loop that repeats a failing write adds
 /// no events until the result differs. Thread-safe.
 /// </summary>
@@ -47,8 +47,12 @@ internal sealed class WriteRecorder(
             time.GetUtcNow()
         );
         var earlier = FindEarlierAttempt(started);
-        if (earlier is null)
-            await PublishStartAsync(started, write, cancellationToken);
+        var starting = earlier is null ? PublishStartAsync(started, write, cancellationToken) : Task.CompletedTask;
+        if (!write.CannotWait)
+            await starting;
+
+        // The requests that make up this write need no events of their own.
+        LoopActivity.Current = null;
 
         var finished = earlier
             ?? new PlatformEvent.WriteFinished(
@@ -58,22 +62,30 @@ internal sealed class WriteRecorder(
                 started.StartedAt,
                 WriteResult.Unknown
             );
-        var result = WriteResult.Unknown;
+        var (result, isRepeated) = (WriteResult.Unknown, true);
         try
         {
             var response = await send();
             result = ResultOf(response);
             return response;
         }
-        catch (ServerApiException rejection) when (rejection.IsRejection)
+        catch (KubernetesApiException race) when (race.IsConflict)
+        {
+            // Another writer was faster, so the next write of this object has another cause.
+            (result, isRepeated) = (WriteResult.Rejected, false);
+            throw;
+        }
+        catch (Exception failure)
+            when (failure is ServerApiException { IsRejection: true } or KubernetesApiException { IsRejection: true })
         {
             result = WriteResult.Rejected;
             throw;
         }
         finally
         {
+            await starting;
             if (result != earlier?.Result)
-                await PublishResultAsync(finished with { Result = result });
+                await PublishResultAsync(finished with { Result = result }, isRepeated);
         }
     }
 
@@ -119,10 +131,12 @@ internal sealed class WriteRecorder(
         }
     }
 
-    private async Task PublishResultAsync(PlatformEvent.WriteFinished finished)
+    private async Task PublishResultAsync(PlatformEvent.WriteFinished finished, bool isRepeated)
     {
         // A successful reload is repeated until the broker sees the new certificate in its files.
-        if (finished is { Result: WriteResult.Applied or WriteResult.Unchanged, Operation: not "reload" })
+        if (
+            !isRepeated || finished is { Result: WriteResult.Applied or WriteResult.Unchanged, Operation: not "reload" }
+        )
             _repeatable.TryRemove((finished.Resource, finished.Description), out _);
         else
             _repeatable[(finished.Resource, finished.Description)] = finished;

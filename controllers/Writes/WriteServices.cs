@@ -8,12 +8,15 @@ namespace GitOpsKafka.Controllers.Writes;
 internal static class WriteServices
 {
     /// <summary>
-    /// Decorates the Kafka and Kafka Connect clients, so that no loop can write without an event. Call it after those
-    /// clients are registered.
+    /// Decorates the clients of Kafka, Kafka Connect and Kubernetes, so that no loop can write without an event. Call it
+    /// after those clients are registered.
     /// </summary>
     public static IServiceCollection AddWriteRecording(this IServiceCollection services) =>
         services
             .AddSingleton<WriteRecorder>()
+            .Decorate<IKubernetesApi, IServiceProvider>(
+                (inner, provider) => new RecordedKubernetes(inner, new(provider.GetRequiredService<WriteRecorder>))
+            )
             .Decorate<IKafkaAdminProvider, WriteRecorder>((inner, recorder) => new RecordedKafka(inner, recorder))
             .Decorate<IConnectApiProvider, WriteRecorder>((inner, recorder) => new RecordedConnects(inner, recorder));
 

@@ -509,8 +509,8 @@ public abstract record PlatformEvent
     }
 
     /// <summary>
-    /// A worker is about to send a write to Kafka or Kafka Connect that belongs to no change, such as the restart of a
-    /// failed connector.
+    /// A worker is about to send a write to Kafka, Kafka Connect or Kubernetes that belongs to no change, such as the
+    /// restart of a failed connector.
     /// </summary>
     /// <param name="Operation">A fixed name for the request, such as <c>add-voter</c>.</param>
     /// <param name="Description">The write as one line. It contains no configuration values.</param>

@@ -62,7 +62,7 @@ public abstract class DelegatingKubernetesApi(IKubernetesApi inner) : IKubernete
         inner.CreateAsync(desired, cancellationToken);
 
     /// <summary>
-    /// Intercepts every write except <see cref="CreateAsync"/>, which only records Kubernetes events.
+    /// Intercepts every write except <see cref="CreateAsync"/>.
     /// </summary>
     /// <param name="operation">The operation on the object, such as <c>apply</c>.</param>
     /// <param name="write">Performs the write on the inner client.</param>

@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
@@ -77,11 +78,13 @@ internal sealed class EvictionGuard(
 
     private async Task WriteAsync(ResourceKey cluster, Effect.ApplyObject budget, CancellationToken cancellationToken)
     {
+        var limit = budget.Desired.At("spec")!.Value.GetRawText();
+        LoopActivity.Current = new LoopActivity($"limit evictions to {limit} in", cluster);
         try
         {
             var written = await writer.ApplyAsync(budget, cancellationToken);
             _failures.Clear(written);
-            logger.DisruptionBudgetUpdated(written.Key.Name, cluster, budget.Desired.At("spec")!.Value.GetRawText());
+            logger.DisruptionBudgetUpdated(written.Key.Name, cluster, limit);
         }
         catch (KubernetesApiException failure)
         {

@@ -43,8 +43,9 @@ public sealed class RecordedWriteTests : AuditScenario
                     "write.started delete connector export, by worker-0",
                     "write.finished delete connector export: applied",
                 ],
-                Describe(Export, "write.")
+                Describe(Export, "write.").SkipLast(2)
             );
+            Assert.StartsWith($"write.finished write {Export} to ", Describe(Export, "write.").Last());
         });
 
     [Fact]
@@ -65,7 +66,11 @@ public sealed class RecordedWriteTests : AuditScenario
             await Platform.WaitAsync(minutes: 1);
 
             Assert.Null(await Platform.FindAsync(user));
-            Assert.Equal(["write.finished remove the quotas of user shop: applied"], Describe(user, "write.finished"));
+            Assert.Collection(
+                Describe(user, "write.finished"),
+                line => Assert.Equal("write.finished remove the quotas of user shop: applied", line),
+                line => Assert.StartsWith($"write.finished write {user} to ", line)
+            );
         });
 
     [Fact]

@@ -27,16 +27,19 @@ internal static class EventNotes
         ["write.started"] = """
             The worker also publishes this event when it replaces a voter, removes a leftover throttle, renews or
             reloads a certificate, changes the canary topic, or removes what a deleted user, connector or mirror left in
-            a server. It records a repeated failure or certificate reload once per hour. If its spool is full, these
-            writes wait, except that it sends and logs those for voters and certificates.
+            a server. In Kubernetes, the operations are `create-object`, `write-object` and `delete-object`, as when
+            the worker holds evictions, annotates a pod, or updates the Secret of a user.
+
+            It records a repeated failure or certificate reload once per hour. If its spool is full, these writes wait,
+            except that it sends and logs those for voters, certificates and Kubernetes. A hold of evictions does not
+            wait for its event.
 
             These writes have no event of their own:
 
             - Creating the event topic and raising its `max.message.bytes`, which the process logs
             - Setting and removing the throttle while a change moves partitions
             - Producing the canary's records
-            - Copying the addresses and CAs of a cluster to the Secrets of its users and mirrors
-            - Annotating a pod with its rack or address, and holding evictions
+            - Statuses, operation records, and the ConfigMaps in which the worker remembers its observations
             - The individual writes of a restore or a drill
             """,
         ["Cause"] = """
