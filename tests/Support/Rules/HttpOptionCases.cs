@@ -48,7 +48,7 @@ internal static class HttpOptionCases
                 + "remove spec.expose in one commit, and add it with the new class in the next",
             Update(Shop, Exposed(LoadBalancerExposure with { Class = "metallb" }))
         ),
-        Warns(
+        Denies(
             "RP-134",
             Create(
                 Partners.With(spec =>
@@ -58,13 +58,13 @@ internal static class HttpOptionCases
                     }
                 )
             ),
-            "spec.authentication.users: is ignored, and every KafkaUser with a password can log in; remove it",
+            "spec.authentication.users: Forbidden: limits nothing, because every KafkaUser with a password can log in; remove it",
             Create(Partners.With(spec => spec with { Authentication = new() { Type = HttpAuthenticationType.Kafka } }))
         ),
-        Warns(
+        Denies(
             "RP-134",
             Create(Shop.With(spec => spec with { Metrics = new() { JmxExporterJar = "/opt/exporter.jar" } })),
-            "spec.metrics: is ignored, because Karapace serves /metrics on its own port; remove it",
+            "spec.metrics: Forbidden: has no effect, because Karapace serves /metrics on its own port; remove it",
             Create(Shop.With(spec => spec with { Metrics = new() }))
         ),
     ];

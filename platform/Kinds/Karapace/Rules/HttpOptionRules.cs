@@ -35,7 +35,7 @@ internal static class HttpOptionRules
             .For(RestProxy.KindName, SchemaRegistry.KindName),
         Rule.State<Resource>(
                 "RP-134",
-                Severity.Warn,
+                Severity.Deny,
                 "No option is set that this kind ignores",
                 "A REST proxy has no list of users, and Karapace has no JMX exporter.",
                 (resource, _) => CheckIgnoredOptions(SpecOf(resource))
@@ -90,18 +90,18 @@ internal static class HttpOptionRules
     {
         if (spec is RestProxySpec { Authentication: { Type: HttpAuthenticationType.Kafka, Users: not null } })
         {
-            yield return Finding.FieldRemark(
+            yield return Finding.Forbidden(
                 FieldPath.Spec.Field("authentication").Field("users"),
-                "is ignored, and every KafkaUser with a password can log in; remove it"
+                "limits nothing, because every KafkaUser with a password can log in; remove it"
             );
         }
 
         // RP-103 rejects an exporter that is enabled.
         if (spec.Metrics is { JmxExporter: false } metrics && metrics != new Metrics())
         {
-            yield return Finding.FieldRemark(
+            yield return Finding.Forbidden(
                 FieldPath.Spec.Field("metrics"),
-                "is ignored, because Karapace serves /metrics on its own port; remove it"
+                "has no effect, because Karapace serves /metrics on its own port; remove it"
             );
         }
     }

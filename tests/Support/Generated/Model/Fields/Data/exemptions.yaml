@@ -1,7 +1,13 @@
 # The fields for which the product accepts no edit. The histories still set each field, and expect the rule to reject it.
-- fields: "{RestProxy,SchemaRegistry}.{jvm*,metrics.jmxExporter}"
+- fields: "{RestProxy,SchemaRegistry}.{jvm*,metrics,metrics.jmxExporter}"
   rule: RP-103
   reason: Karapace runs no JVM, so it has no heap and no JMX exporter.
+- fields: "{RestProxy,SchemaRegistry}.metrics.*"
+  rule: RP-134
+  reason: Karapace serves its metrics itself.
+- fields: RestProxy.authentication.users*
+  rule: RP-134
+  reason: The clients of a REST proxy log in as KafkaUsers.
 - fields: RestProxy.cors*
   rule: RP-04
   reason: Karapace allows every origin.
