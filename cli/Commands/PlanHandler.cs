@@ -69,7 +69,12 @@ internal sealed class PlanHandler(CliServices services)
         ChangeOutline Outline(Change change) =>
             request.ShowsDetails ? ChangeOutline.Detailed(change) : ChangeOutline.Brief(change, observed);
         if (request.Format == "text")
-            services.Console.Write(PlanPrinter.Print(plan, Describe, Outline).Select(PlanLines.Style));
+            services.Console.Write(
+                PlanPrinter
+                    .Print(plan, Describe, Outline)
+                    .Concat(PlanPrinter.Print(request.ShowsDetails ? notices.FollowUps : []))
+                    .Select(PlanLines.Style)
+            );
         else if (request.Format == "markdown")
             services.Console.WriteData(PlanMarkdown.Of(plan, revision.Commit, notices, Describe, Outline));
         else

@@ -2,6 +2,7 @@ using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Output;
@@ -25,6 +26,9 @@ internal sealed record PlanDocument(
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     public IEnumerable<OutstandingEntry> Outstanding { get; init; } = [];
+
+    /// <summary>The further writes that the worker makes if they are needed.</summary>
+    public IEnumerable<FollowUpEntry> FollowUps { get; init; } = [];
 
     /// <summary>What the admission webhook will deny.</summary>
     public IReadOnlyList<string> Denials { get; init; } = [];
@@ -65,7 +69,20 @@ internal sealed record PlanDocument(
             Unknown = notices.Unknown,
             Unchecked = notices.Unchecked,
             Outstanding = plan.Outstanding.Select(OutstandingEntry.Of),
+            FollowUps = notices.FollowUps.Select(FollowUpEntry.Of),
         };
+
+    /// <param name="Objects">The Kubernetes objects; empty if their names are unknown, and for a write to a server.</param>
+    internal sealed record FollowUpEntry(
+        ResourceKey Resource,
+        FollowUpAction Action,
+        string Summary,
+        IEnumerable<string> Objects
+    )
+    {
+        public static FollowUpEntry Of(FollowUp followUp) =>
+            new(followUp.Resource, followUp.Action, followUp.Summary, followUp.Objects.Select(key => $"{key}"));
+    }
 
     /// <summary>An earlier change that is not complete.</summary>
     internal sealed record OutstandingEntry(

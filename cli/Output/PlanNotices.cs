@@ -1,5 +1,6 @@
 using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -47,6 +48,9 @@ internal sealed record PlanNotices(
         CountedWarnings.Count == 0
             ? null
             : $"{Print.Count(CountedWarnings.Count, "warning")} that this plan does not cause (listed with --details)";
+
+    /// <summary>Only some formats list them, so they are computed when they are read.</summary>
+    public IEnumerable<FollowUp> FollowUps { get; init; } = [];
 
     /// <summary>The commit that stands in for the live state; null for a live plan.</summary>
     public string? Base { get; init; }

@@ -3,6 +3,7 @@ using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
 
@@ -22,15 +23,21 @@ internal sealed record PreviewedPlan(Plan Plan, Revision Revision, ObservedState
     {
         var notices = PlanNotices.Of(plan, revision, observed, unknown, previews);
         var retention = new MirrorRetention(plan, revision, observed);
+        var followUps = new FollowUpPlanning(plan, revision, observed);
         notices = notices with
         {
+            FollowUps = followUps.List(),
             Warnings =
             [
                 .. notices.Warnings,
                 .. ExternalPreview.FindDeferredRisks(plan, revision, observed),
                 .. retention.FindWarnings(),
             ],
-            Notes = [.. ApprovalPreview.Of(plan, observed)],
+            Notes =
+            [
+                .. ApprovalPreview.Of(plan, observed),
+                .. followUps.CanceledDeletions.Select(key => $"{key}: its manifest cancels the delayed deletion"),
+            ],
             Unchecked = [.. notices.Unchecked, .. retention.FindUnchecked()],
         };
         return new PreviewedPlan(plan, revision, observed, notices);

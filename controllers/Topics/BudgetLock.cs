@@ -36,11 +36,7 @@ internal sealed record BudgetLock(Resource Cluster, KubeObject? Live)
 
     private Dictionary<string, string> Data => Live?.At("data")?.Deserialize<Dictionary<string, string>>() ?? [];
 
-    /// <summary>
-    /// The name has the UID, because versions from before a restore of Kubernetes are not comparable.
-    /// </summary>
-    public static ObjectKey KeyOf(Resource cluster) =>
-        new(ResourceType.ConfigMaps, cluster.Metadata.Namespace, $"gitopskafka-budget-{cluster.Metadata.Uid}");
+    public static ObjectKey KeyOf(Resource cluster) => StorageBudgets.LockOf(cluster.Key, cluster.Metadata.Uid);
 
     public bool IsHeldAt(DateTimeOffset now) =>
         Holder is not null

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Planning.Incremental;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
@@ -285,6 +286,12 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// of other resources are rendered from that status. By default, it is unchanged.
     /// </summary>
     internal virtual KubeObject PredictStatus(KubeObject live, ObservedState before, ObservedState after) => live;
+
+    /// <summary>
+    /// Lists the follow-ups of a resource. It is also called for one without a change, which may follow another
+    /// resource. A follow-up that lists no object where it could is dropped. Default none.
+    /// </summary>
+    internal virtual IEnumerable<FollowUp> ListFollowUps(FollowUpContext context) => [];
 
     /// <summary>Makes a change more precise for a reviewer. By default, it is unchanged.</summary>
     internal virtual Change RefinePreview(Change change, Plan plan, ObservedState observed) => change;

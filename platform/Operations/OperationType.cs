@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Operations;
@@ -78,6 +79,9 @@ public class OperationType(string name)
             ? (condition.Reason, condition.Message)
             : null;
     }
+
+    /// <summary>Lists what a waiting operation writes once a plan has applied its server. Default none.</summary>
+    internal virtual IEnumerable<FollowUp> ListFollowUps(KafkaOperation record) => [];
 
     /// <summary>Returns the commit that has requested an operation of a manifest, or null if it is unknown.</summary>
     internal virtual string? FindCommit(DueOperation operation, KubeObject live, ObservedState observed) =>

@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Planning.Outlines;
 using GitOpsKafka.Platform.Rules;
 
@@ -39,6 +40,16 @@ public static class PlanPrinter
             )
             .Concat(plan.Outstanding.Select(Print))
             .SelectMany((block, index) => index == 0 ? block : block.Prepend(new PlanLine("")));
+
+    /// <summary>Returns one block for each resource that has follow-ups, each after an empty line.</summary>
+    public static IEnumerable<PlanLine> Print(IEnumerable<FollowUp> followUps) =>
+        followUps
+            .GroupBy(followUp => followUp.Resource)
+            .SelectMany(same =>
+                same.Select(followUp => Remark(followUp.Describe(), PlanLineKind.Detail))
+                    .Prepend(new PlanLine($"> as needed for {same.Key}"))
+                    .Prepend(new PlanLine(""))
+            );
 
     public static IEnumerable<PlanLine> PrintBlock(Change change, ChangeOutline outline) =>
         [

@@ -2,8 +2,11 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Backups.Rules;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -68,6 +71,23 @@ public sealed class BackupKind : BackupPodsKind<KafkaBackup>
         previous is not null && UncheckedChanges.SetsSpec(change, "encryption")
             ? ["whether the backup has stored anything, as this plan assumes"]
             : [];
+
+    internal override IEnumerable<FollowUp> ListFollowUps(FollowUpContext context)
+    {
+        var backup = (KafkaBackup)context.Resource;
+        var registries = context.Planning.Active.Where(key =>
+            key.Kind == SchemaRegistry.KindName && key.Namespace == backup.Key.Namespace
+        );
+        foreach (var followUp in base.ListFollowUps(context))
+            yield return followUp;
+        if (!context.IsDeleted && registries.Any())
+            yield return context.Create(FollowUpAction.Generate, "follow the registries of its cluster");
+        if (context.IsApplied && backup.Spec.Storage.Volume?.ClaimName is { } name)
+        {
+            var claim = new ObjectKey(ResourceType.PersistentVolumeClaims, backup.Key.Namespace, name);
+            yield return context.Create(FollowUpAction.Update, "protect its volume", claim);
+        }
+    }
 
     protected override bool IsDeletionProtected(KafkaBackup resource) => resource.Spec.DeletionProtection;
 

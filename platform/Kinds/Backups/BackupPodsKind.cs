@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
@@ -44,6 +46,21 @@ public abstract class BackupPodsKind<TResource>(string plural) : KindDefinition<
 
     /// <summary>Returns true, because the Kubernetes objects alone determine whether a change is blocked.</summary>
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) => true;
+
+    internal override IEnumerable<FollowUp> ListFollowUps(FollowUpContext context)
+    {
+        if (context.IsApplied)
+            yield return context.Create(
+                FollowUpAction.Write,
+                "generate the token of its pods",
+                BackupToken.KeyOf(context.Resource.Key)
+            );
+        else if (
+            !context.IsDeleted
+            && context.Inputs.SelectMany(context.Planning.EffectsOf).OfType<ClusterEffect.ConvertSecurity>().Any()
+        )
+            yield return context.Create(FollowUpAction.Generate, "follow the ports of its cluster");
+    }
 
     private protected override Change? Plan(
         ResourceDifference difference,

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Kinds.Backups.Rules;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -75,6 +76,15 @@ public sealed class RestoreKind : BackupPodsKind<KafkaRestore>, IHoldingKind
 
     internal override IEnumerable<string> FindLiveFacts(Change change, Resource? previous) =>
         [previous is null ? "what the backup contains" : "whether the restore is complete, as this plan assumes"];
+
+    internal override IEnumerable<FollowUp> ListFollowUps(FollowUpContext context) =>
+        context.IsApplied
+            ?
+            [
+                .. base.ListFollowUps(context),
+                context.Create(FollowUpAction.CleanUp, "delete its objects when it completes"),
+            ]
+            : base.ListFollowUps(context);
 
     protected override bool IsDeletionProtected(KafkaRestore resource) => false;
 }

@@ -16,6 +16,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -40,6 +41,10 @@ public sealed class ClusterKind
         : base("kafkaclusters") { }
 
     public static ClusterKind Instance { get; } = new();
+
+    /// <summary>The fields of a cluster or an external one from which its addresses and CAs follow.</summary>
+    internal static string[] FieldsForClients =>
+        ["listeners", "internalTls", "authorization", "brokers", "brokerPools", "retiredBrokers", "connection"];
 
     public override ImmutableArray<string> ShortNames { get; } = ["gkc"];
 
@@ -283,6 +288,9 @@ public sealed class ClusterKind
         previous is KafkaCluster before && change.Desired?.Value is KafkaCluster after
             ? AssumedCluster.FindLiveFacts(change, before, after)
             : [];
+
+    internal override IEnumerable<FollowUp> ListFollowUps(FollowUpContext context) =>
+        new ClusterFollowUps(context).List();
 
     protected override bool IsDeletionProtected(KafkaCluster resource) => resource.Spec.DeletionProtection;
 

@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -89,6 +90,18 @@ public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>, IHeldKi
         from pod in ConnectPlanning.LogLevelsOf((KafkaConnect)resource, assumed)
         where !pod.IsRecorded
         select pod.AssumeRecorded();
+
+    /// <summary>The Secret of a removed mirror stays as long as the workers mount it.</summary>
+    internal override IEnumerable<FollowUp> ListFollowUps(FollowUpContext context)
+    {
+        var previous = context.Live is { } live ? LiveRelatedResources.Read(live) as KafkaConnect : null;
+        var unmounted = (previous?.Spec.Secrets ?? [])
+            .Select(secret => secret.Name)
+            .Except(((KafkaConnect)context.Resource).Spec.Secrets.Select(secret => secret.Name), StringComparer.Ordinal)
+            .Where(name => context.IsApplied && name.EndsWith("-mirror", StringComparison.Ordinal))
+            .Select(name => new ObjectKey(ResourceType.Secrets, context.Resource.Key.Namespace, name));
+        return [context.Create(FollowUpAction.Delete, "delete the credentials of removed mirrors", unmounted)];
+    }
 
     private protected override Change? Plan(
         ResourceDifference difference,

@@ -2,10 +2,12 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -44,6 +46,9 @@ public sealed class ExternalClusterKind : ExternalServerKind<ExternalKafkaCluste
     public override ImmutableArray<string> WorkerAnnotations { get; } = [ManagedQuotas.Annotation];
 
     public override ImmutableArray<string> AllowedAnnotations { get; } = [ManagedQuotas.Annotation];
+
+    internal override IEnumerable<FollowUp> ListFollowUps(FollowUpContext context) =>
+        ClusterFollowUps.OfCanary(context);
 
     internal override ImmutableArray<string> ReadOnlyReasons { get; } =
     [ExternalReasons.Observed, ExternalReasons.TopicNotFound];

@@ -9,6 +9,7 @@ using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -101,6 +102,30 @@ public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKin
 
     internal override IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) =>
         MirrorRisks.OfCreation((KafkaMirror)desired, context);
+
+    /// <summary>The connectors refer to the revision of the Secret, which a plan does not read.</summary>
+    internal override IEnumerable<FollowUp> ListFollowUps(FollowUpContext context)
+    {
+        var key = context.Resource.Key;
+        var secret = MirrorSecret.KeyOf(key.Namespace, key.Name);
+        if (context.IsDeleted)
+        {
+            yield return context.Create(FollowUpAction.Write, "clear its credentials while they are mounted", secret);
+            yield return context.Create(FollowUpAction.Delete, "delete its credentials", secret);
+        }
+        else if (
+            context.IsApplied
+            || context.HasChangedInput([.. ClusterKind.FieldsForClients, "authentication", "secret", "userRef"])
+        )
+        {
+            yield return context.Create(FollowUpAction.Write, "store the connections to both clusters", secret);
+            foreach (var name in MirrorConnectors.NamesOf(key.Name))
+                yield return context.Create(
+                    FollowUpAction.Request,
+                    $"maintain connector {name} with those connections"
+                );
+        }
+    }
 
     protected override bool IsDeletionProtected(KafkaMirror resource) => resource.Spec.DeletionProtection;
 

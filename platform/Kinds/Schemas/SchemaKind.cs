@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Schemas.Rules;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
@@ -112,6 +113,21 @@ public sealed class SchemaKind
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         LiveRelatedResources.Read(live) is Schema schema && SubjectState.Of(schema, observed) is { IsObserved: true };
+
+    /// <summary>The registry may have been asked only about the schema of the resource that this one replaces.</summary>
+    internal override IEnumerable<FollowUp> ListFollowUps(FollowUpContext context)
+    {
+        var schema = (Schema)context.Resource;
+        if (
+            context is { IsApplied: true, Live: null }
+            && IsServerObserved(context.Manifest, context.Observed)
+            && !context.Effects.OfType<SchemaEffect.RegisterSchema>().Any()
+        )
+            yield return context.Create(
+                FollowUpAction.Request,
+                $"register the schema of subject {schema.SubjectName} if it is new"
+            );
+    }
 
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
         reason.Code == SchemaIdPlanning.SchemaIdsLost

@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Kinds.Topics.Policies;
 using GitOpsKafka.Platform.Kinds.Topics.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -212,6 +213,27 @@ public sealed class TopicKind
             yield return "the current number of partitions";
         if (before.Spec.ReplicationFactor is null && UncheckedChanges.SetsSpec(change, "replicationFactor", "config"))
             yield return "the current replication factor";
+    }
+
+    internal override IEnumerable<FollowUp> ListFollowUps(FollowUpContext context)
+    {
+        var topic = (KafkaTopic)context.Resource;
+        if (
+            context.Planning.BlockedChangeOf(topic.Key)?.Blocked?.Code == TenantAccess.NotGranted
+            && context.Planning.Deletes(Name, topic.ClusterKey)
+        )
+            yield return context.Create(FollowUpAction.Reconcile, "apply it if a deletion frees enough partitions");
+        if (
+            context.IsApplied
+            && context.Planning.FindResource(topic.ClusterKey) is { } cluster
+            && StorageBudgets.Of(cluster)?.Limit(topic) == true
+        )
+        {
+            const string Summary = "lock the storage budgets";
+            yield return context.Observed.Find(ResourceKinds.ObjectOf(cluster.Key)) is { } live
+                ? context.Create(FollowUpAction.Write, Summary, StorageBudgets.LockOf(cluster.Key, live.Uid))
+                : context.Create(FollowUpAction.Generate, Summary);
+        }
     }
 
     protected override bool IsDeletionProtected(KafkaTopic resource) => resource.Spec.DeletionProtection;

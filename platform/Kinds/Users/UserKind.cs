@@ -9,6 +9,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
@@ -86,7 +87,9 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
 
     /// <summary>Access that an edit removes must end, even if its new type of credential waits.</summary>
     internal override bool HasUrgentPart(Change change, KubeObject live) =>
-        FindUserWithChangedAcls(change) is not null && CredentialTypes.FindChange(live, change.Desired!) is not null;
+        change.Desired is { } desired
+        && FindUserWithChangedAcls(change) is not null
+        && CredentialTypes.FindChange(live, desired) is not null;
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 
@@ -197,6 +200,8 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
         (change.Desired?.Value ?? previous) is KafkaUser user && ServerPolicy.ForKindOf(user.ClusterKey).HasOtherOwners
             ? ["whether the change locks GitOpsKafka out of the external cluster"]
             : [];
+
+    internal override IEnumerable<FollowUp> ListFollowUps(FollowUpContext context) => UserFollowUps.List(context);
 
     protected override bool IsDeletionProtected(KafkaUser resource) => resource.Spec.DeletionProtection;
 

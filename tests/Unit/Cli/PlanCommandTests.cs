@@ -60,6 +60,15 @@ public sealed class PlanCommandTests : IDisposable
               from platform/KafkaTopic-orders.v1.yaml:1
 
             """,
+            result.Output[..result.Output.IndexOf("\n> as needed", StringComparison.Ordinal)],
+            StringComparison.Ordinal
+        );
+        Assert.EndsWith(
+            """
+            > as needed for KafkaTopic/streaming/orders.v1
+              apply it in KafkaCluster/streaming/orders, which was not queried
+
+            """,
             result.Output,
             StringComparison.Ordinal
         );

@@ -86,6 +86,7 @@ internal static class StatefulSetPods
         var metadata = new JsonObject
         {
             ["name"] = key.Name,
+            ["generateName"] = $"{statefulSet.Key.Name}-",
             ["namespace"] = key.Namespace,
             ["labels"] = labels,
             ["annotations"] = ToNode(statefulSet.At("spec", "template", "metadata", "annotations")),

@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -48,6 +50,13 @@ public sealed class StorageBudgets
         && ByCluster.GetValue(cluster, static owner => new StorageBudgets(owner)) is { All.IsEmpty: false } budgets
             ? budgets
             : null;
+
+    /// <summary>
+    /// Returns the ConfigMap with which the workers take turns. Its name has the UID of the cluster, because versions
+    /// from before a restore of Kubernetes are not comparable.
+    /// </summary>
+    public static ObjectKey LockOf(ResourceKey cluster, string? uid) =>
+        new(ResourceType.ConfigMaps, cluster.Namespace, $"gitopskafka-budget-{uid}");
 
     /// <summary>Returns the topics that reference the cluster.</summary>
     public IEnumerable<KafkaTopic> TopicsIn(IRelatedResources related) =>

@@ -62,7 +62,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
                 write.HadEffect
                 && write.Time >= _startedAt
                 && write.Detail.Split(' ')[0] == operation.Effect.Split(' ')[0]
-            where !BackgroundWrites.IsCanaryTopic(write.Target)
+            where !WriteMatching.IsCanaryTopic(write.Target)
             select write.Time
             : from recorded in Writes
             where recorded.HadEffect && recorded.Write.Kind == operation.Effect

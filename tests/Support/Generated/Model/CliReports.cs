@@ -93,6 +93,13 @@ internal static class CliReports
         {
             Warnings = [.. notices.Warnings],
             Unchecked = [.. notices.Unknown, .. notices.Unchecked],
+            ServerRejections =
+            [
+                .. notices
+                    .Rejections.Where(rejection => rejection.Server != "the worker")
+                    .Select(rejection => rejection.Text),
+            ],
+            FollowUps = [.. notices.FollowUps],
         };
 
     /// <summary>Writes synchronously, because asynchronous file access would leave the simulation's thread.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.FollowUps;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model;
 
@@ -13,4 +14,9 @@ internal sealed record PlanPreview(Plan Plan, ImmutableArray<string> Rejections,
 
     /// <summary>The servers that did not respond, and the risks that the plan could not rule out.</summary>
     public ImmutableArray<string> Unchecked { get; init; } = [];
+
+    /// <summary>Those of the rejections that Kafka, a registry or Kafka Connect will make.</summary>
+    public ImmutableArray<string> ServerRejections { get; init; } = [];
+
+    public ImmutableArray<FollowUp> FollowUps { get; init; } = [];
 }

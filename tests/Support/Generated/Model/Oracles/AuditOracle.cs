@@ -22,7 +22,7 @@ internal static class AuditOracle
             var candidates = WriteMatching.OwnersOf(step, write.Target).SelectMany(owner => events[owner]);
             var isRecorded = ObjectName.Parse(write.Target).IsKubernetes
                 ? candidates.Any(found => RecordsKubernetesWrite(found, write))
-                    || BackgroundWrites.Explain(step, write) is not null
+                    || step.Events.OfType<PlatformEvent.WriteStarted>().Any(started => Names(started, write))
                 : candidates.Any(found => RecordsServerWrite(found, write));
             if (!isRecorded)
                 yield return new Failure($"audit: {WriteMatching.CategoryOf(write)} has no event", $"{write}");
@@ -65,6 +65,11 @@ internal static class AuditOracle
             found is PlatformEvent.ChangeBlocked or PlatformEvent.ChangeUnblocked
             && write.Target == ObjectName.Of(found.About)
         );
+
+    private static bool Names(PlatformEvent.WriteStarted started, PlatformWrite write) =>
+        started.Description.Split(' ') is [var verb, var key, ..]
+        && $"kubernetes/{key}" == write.Target
+        && (verb == "delete") == (write.Verb == "delete");
 
     private static bool RecordsServerWrite(PlatformEvent found, PlatformWrite write)
     {

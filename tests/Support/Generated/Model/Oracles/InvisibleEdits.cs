@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
@@ -22,6 +23,7 @@ internal static class InvisibleEdits
                 step.Before.Get(ObjectName.Of(edit.Resource)).Text("status", "offsetReset", "id")
                 == step.Active[edit.Resource].Text("spec", "offsetReset", "id"),
         },
+        new("KafkaCluster", "isolateInternalPrincipals", "Only a cluster from before 0.3.0 is not isolated."),
         new("KafkaCluster", "profile", "It acts in the validation of a commit."),
         new(
             "KafkaConnect|SchemaRegistry|RestProxy",
@@ -80,8 +82,6 @@ internal static class InvisibleEdits
                 $"{edit.Path} {edit.Before} {edit.After}".Contains("accessMode", StringComparison.Ordinal),
         },
         new("RestProxy", "formats", "It acts in the validation of a commit."),
-        new("RestProxy|SchemaRegistry", "metrics", "It is ignored, and rule RP-134 warns about that."),
-        new("RestProxy", @"authentication\.users", "It is ignored, and rule RP-134 warns about that."),
         new("KafkaTopic", "deletionPolicy", "Only Delete adds a finalizer. Retain acts only in a deletion.")
         {
             When = (_, edit) => edit.Before != "\"Delete\"" && edit.After != "\"Delete\"",
@@ -107,7 +107,7 @@ internal static class InvisibleEdits
         ),
         new("ExternalKafkaCluster", @"monitoring\.canary\.enabled", "An external cluster keeps the canary's topic.")
         {
-            When = (step, _) => step.Before.Objects.Keys.Any(BackgroundWrites.IsCanaryTopic),
+            When = (step, _) => step.Before.Objects.Keys.Any(WriteMatching.IsCanaryTopic),
         },
         new(@"\w+", @"\w+", "The manifest spells out or omits a default, so the stored spec stays the same.")
         {
@@ -133,10 +133,6 @@ internal static class InvisibleEdits
         new("KafkaUser", @"authentication\.password", "A user keeps its password until it is rotated.")
         {
             When = (_, edit) => edit.After is null,
-        },
-        new("KafkaUser", @"authentication\.rotation", "Its only field acts in the next rotation.")
-        {
-            When = (_, edit) => edit is { Before: not null, After: not null },
         },
         new("KafkaUser", @"authentication\.iterations", "The default is 4096, and an external cluster keeps its count.")
         {
@@ -167,7 +163,31 @@ internal static class InvisibleEdits
     public static string? Explain(StepRecord step, FieldEdit edit) =>
         step.Active.IsOnlyObserved(edit.Resource)
             ? "The mode Observe writes nothing."
-            : Array.Find(Entries, entry => entry.Matches(step, edit))?.Reason;
+            : Array.Find(Entries, entry => entry.Matches(step, edit))?.Reason ?? ExplainFields(step, edit);
+
+    /// <summary>The edit of an object is invisible if the edit of each of its fields is.</summary>
+    private static string? ExplainFields(StepRecord step, FieldEdit edit)
+    {
+        if (
+            JsonNode.Parse(edit.Before ?? "null") is not JsonObject before
+            || JsonNode.Parse(edit.After ?? "null") is not JsonObject after
+        )
+            return null;
+        var reasons = before
+            .Concat(after)
+            .Select(field => field.Key)
+            .Distinct()
+            .Where(name => !JsonNode.DeepEquals(before[name], after[name]))
+            .Select(name => new FieldEdit(
+                edit.Resource,
+                $"{edit.Path}.{name}",
+                before[name]?.ToJsonString(),
+                after[name]?.ToJsonString()
+            ))
+            .Select(field => Explain(step, field))
+            .ToList();
+        return reasons.Contains(null) ? null : reasons.FirstOrDefault();
+    }
 
     private static bool IsOnlyManifestNew(JsonElement before, JsonElement after) =>
         before.Exists()

@@ -157,6 +157,20 @@ internal static partial class LegitimateDifferences
                     && step.Active[key].Text("metadata", "annotations", "gitopskafka.io/rebalance") is null
                 ),
         },
+        new(
+            "KafkaOperation",
+            "",
+            "A new connector skips its offset request, while an observed or blocked one keeps it."
+        )
+        {
+            When = (difference, step) =>
+                difference.Right is null
+                && ObjectName.Parse(difference.Name).Name.StartsWith("connector-offsets-", StringComparison.Ordinal)
+                && step.Active.Keys.Any(key =>
+                    (step.Active.IsOnlyObserved(key) || step.IsReported(key))
+                    && step.Active[key].Field("spec", "offsets").Exists()
+                ),
+        },
         new("KafkaOperation", "", "A record is deleted with its namespace.")
         {
             When = (difference, step) =>
@@ -239,12 +253,15 @@ internal static partial class LegitimateDifferences
                     message?.StartsWith("the schema is version ", StringComparison.Ordinal) == true
                 ),
         },
-        new("topic|principal|subject|connector", ".*", "Earlier commits changed or deleted an adopted object.")
+        new("topic|principal|subject|connector", ".*", "An external server keeps what earlier commits have done.")
         {
             When = (difference, step) =>
                 IsExternal(difference)
                 && !step.Active.Declaring(difference.Name).Any()
-                && step.History.Any(earlier => earlier.Active.Declaring(difference.Name).Any())
+                && (
+                    WriteMatching.IsCanaryTopic(difference.Name)
+                    || step.History.Any(earlier => earlier.Active.Declaring(difference.Name).Any())
+                )
                 && !Leftovers.WasDueForDeletion(difference.Name, step),
         },
         new(
@@ -292,7 +309,6 @@ internal static partial class LegitimateDifferences
         {
             When = (difference, step) => difference.Left is null && Leftovers.IsRetainedSecret(difference.Name, step),
         },
-        new("Pod", @"metadata\.generateName", "Only a StatefulSet sets it, and a detached or adopted pod keeps it."),
         new("PersistentVolumeClaim", "", "A retained PVC is deleted with its namespace.")
         {
             When = (difference, step) =>
@@ -324,14 +340,6 @@ internal static partial class LegitimateDifferences
         new("PersistentVolumeClaim", "", "The volumes of removed nodes are retained by default.")
         {
             When = (difference, step) => difference.Left is null && Leftovers.IsRetainedVolume(difference.Name, step),
-        },
-        new("topic|principal|subject|connector", "", "An external server keeps what Git no longer declares.")
-        {
-            When = (difference, step) =>
-                difference.Left is null
-                && IsExternal(difference)
-                && !step.Active.Declaring(difference.Name).Any()
-                && !Leftovers.WasDueForDeletion(difference.Name, step),
         },
         new(
             "topic|principal|subject",

@@ -16,10 +16,7 @@ internal static class Losses
     private static IEnumerable<Loss> FindLosses(StepRecord step, string name, JsonElement before, JsonElement after) =>
         ObjectName.Parse(name).Sort switch
         {
-            "topic"
-                when step.Writes.Any(write =>
-                    write.Target == name && BackgroundWrites.Explain(step, write) is not null
-                ) => [],
+            "topic" when WriteMatching.IsCanaryTopic(name) => [],
             "topic" => FindTopicLosses(step, name, before, after),
             "principal" => FindAccessLosses(before, after),
             "group" when before.Entries("offsets").Keys.Except(after.Entries("offsets").Keys).Any() =>

@@ -69,7 +69,7 @@ internal static class PlanOracle
             var owners = WriteMatching.OwnersOf(step, write.Target);
             if (
                 ExpectedEffects(preview, owners).Any(effect => Predicts(effect, write))
-                || UnplannedWrites.Explain(step, write, owners) is not null
+                || FollowUpOracle.Announces(step, write, owners)
             )
                 continue;
             var blocked = preview.Plan.Changes.FirstOrDefault(change =>
@@ -104,6 +104,8 @@ internal static class PlanOracle
             Effect.DeleteObject delete => ObjectName.Of(delete.Key) == write.Target,
             UserEffect.DeleteSecret former => (name.Sort, name.Name, write.Verb) == ("Secret", former.Secret, "delete"),
             SetClientQuota => write.Verb == "update" && write.Detail.EndsWith("/quotas", StringComparison.Ordinal),
+            SetLogLevels set => (name.Sort, write.Verb) is ("Pod", "update")
+                && set.Pods.Any(pod => pod.Pod.Key.Name == name.Name),
             ClusterEffect.RestartNodes restart => name.Sort == "Pod" && restart.Pods.Contains(name.Name),
             ClusterEffect.ConvertSecurity or ClusterEffect.SplitNodes => name.Sort == "Pod"
                 ? effect.ListRestartedPods().Contains(name.Name)
@@ -161,7 +163,7 @@ internal static class PlanOracle
             var owners = WriteMatching.OwnersOf(step, difference.Name);
             if (
                 !ExpectedEffects(preview, owners).Any(effect => EffectResults.Lists(effect, words))
-                && written[difference.Name].All(write => UnplannedWrites.Explain(step, write, owners) is null)
+                && !written[difference.Name].Any(write => FollowUpOracle.Announces(step, write, owners))
             )
                 yield return new Failure(
                     $"plan: a changed value of a {ObjectName.Parse(difference.Name).Sort} was not planned",
@@ -186,10 +188,7 @@ internal static class PlanOracle
                 .Writes.Where(write => write is { Verb: "delete", HadEffect: true } && write.Target == name)
                 .ToList();
             var restarts = Math.Max(1, deletions.Count);
-            if (
-                restarts > planned
-                && !deletions.Exists(write => UnplannedWrites.Explain(step, write, owners) is not null)
-            )
+            if (restarts > planned)
                 yield return new Failure(
                     "plan: a node restarted more often than planned",
                     $"{name} restarted {restarts} times instead of {planned}"

@@ -30,7 +30,8 @@ internal static class PlannedWork
                     change.IsScheduled || change.Blocked?.Code == "StillWanted" || AwaitsPartitions(preview, change)
                 )
             )
-            .Concat(preview.Plan.Changes.Where(change => OnlyResetFails(preview, change)).Select(WithoutReset));
+            .Concat(preview.Plan.Changes.Where(change => OnlyResetFails(preview, change)).Select(WithoutReset))
+            .Concat(preview.Plan.Changes.Where(change => OnlyServerRejects(preview, change)).Select(WithoutServer));
 
     public static bool IsBlocked(Change change) =>
         change.Blocked is { } blocked && !TemporaryBlocks.Contains(blocked.Code);
@@ -55,6 +56,17 @@ internal static class PlannedWork
         change.Blocked is null
         && preview.Rejections.Where(rejection => StepRecord.Mentions(rejection, change.Key)).ToList() is [var only]
         && only.Contains("the offsets cannot be reset", StringComparison.Ordinal);
+
+    /// <summary>A server's rejection concerns the requests to that server, and not the write of the resource.</summary>
+    private static bool OnlyServerRejects(PlanPreview preview, Change change) =>
+        change.Blocked is null
+        && !preview.Rejections.Except(preview.ServerRejections).Any(denial => StepRecord.Mentions(denial, change.Key));
+
+    private static Change WithoutServer(Change change) =>
+        change with
+        {
+            Effects = change.Effects.RemoveAll(effect => effect is not Effect.ApplyObject),
+        };
 
     private static Change WithoutReset(Change change) =>
         change with

@@ -133,7 +133,12 @@ internal sealed record StepRecord
             "",
             $"== {Title}",
             .. Incidents.Select(incident => $"incident: {incident}"),
-            .. Preview is null ? [] : Preview.Plan.ToLines().Concat(Preview.Rejections),
+            .. Preview is null
+                ? []
+                : Preview
+                    .Plan.ToLines()
+                    .Concat(Preview.Rejections)
+                    .Concat(Preview.FollowUps.Select(next => $"{next.Resource}: {next.Describe()}")),
             .. Writes.Where(write => write.HadEffect && !ReportingWrites.Contain(write)).Select(write => $"{write}"),
             .. Problems.Select(problem => $"problem: {problem}"),
         ];

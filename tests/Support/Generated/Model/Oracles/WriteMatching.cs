@@ -66,6 +66,10 @@ internal static class WriteMatching
         ObjectName.Parse(write.Target) is { Sort: "Secret" } secret
         && secret.Name.Split('-') is [.., "certs" or "ca"] or [.., "ca", "key"];
 
+    /// <summary>Returns whether an object is the canary's topic, which has no records of users.</summary>
+    public static bool IsCanaryTopic(string objectName) =>
+        ObjectName.Parse(objectName) is { Sort: "topic", Name: "__gitopskafka_canary" };
+
     /// <summary>Returns whether the one-line description of an effect accounts for a write to a server.</summary>
     public static bool IsDescribedBy(PlatformWrite write, string effect)
     {
