@@ -73,8 +73,13 @@ internal sealed class UserController(
     protected override async Task<StepResult?> CheckAsync(ChangeRun run, CancellationToken cancellationToken)
     {
         // The cache may not show the last manifest yet, which has the type of the credential and the name of its Secret.
-        var isNew = run is { Request.Operation: ChangeOperation.Create, Resource.Live: null };
-        if (run.Resource.IsAssumed && !isNew)
+        var editsCredential =
+            run.Request.Operation != ChangeOperation.Create
+            && run.Request.Deltas.Any(delta => delta.Path.StartsWith("spec.authentication", StringComparison.Ordinal));
+        if (
+            run.Resource.IsAssumed
+            && (editsCredential || (run.Resource.Live is not null && ResourceApplier.MustApply(run)))
+        )
             run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
         if (await credentialTypes.CheckAsync(run, cancellationToken) is { } unapproved)
             return unapproved;
