@@ -98,6 +98,10 @@ internal sealed class Timeline(CliConsole console, TimeProvider time) : IDemoTim
     private void Record(EventEnvelope envelope)
     {
         _events.Add(envelope);
+        // Each restart holds and releases the evictions, which would bury the story. 'audit follow' shows these writes.
+        if (envelope.Data is PlatformEvent.WriteStarted or PlatformEvent.WriteFinished)
+            return;
+
         var elapsed = $"{Elapsed.TotalSeconds, 5:0.0}s  ";
         var type = $"{EventText.ShortType(envelope.Data)} ".PadRight(EventTypeWidth);
         var subject = $"{envelope.Subject.Kind}/{envelope.Subject.Name} ".PadRight(SubjectWidth);
