@@ -48,7 +48,7 @@ internal static class ConnectorRenames
             .FirstOrDefault(created => IsRename(old, created, observed));
         return renamed is null || HasSuccessor(old, revision)
             ? null
-            : $"{renamed.Key} replaces connector {old.ConnectorName} without its offsets, so it would repeat or skip records";
+            : $"{renamed.Key} replaces connector {old.ConnectorName} without its offsets, so it may repeat or skip records";
     }
 
     /// <summary>Blocks the creation of a renamed connector until the removal of the old one is approved.</summary>
@@ -83,20 +83,32 @@ internal static class ConnectorRenames
     }
 
     /// <summary>
-    /// Returns whether a new connector would do the same work as one that has run, but without its offsets. With another
-    /// configuration, it may copy other records. A stopped connector can still get offsets before it starts.
+    /// Returns whether a new connector may do the same work as one that has run, but without its offsets. Only the plugin
+    /// knows which settings select the records of a source. A stopped connector can still get offsets before it starts.
     /// </summary>
     private static bool IsRename(KafkaConnector old, KafkaConnector created, ObservedState observed) =>
         old.Status?.State is not null
         && created.Spec.State != ConnectorState.Stopped
         && (old.ConnectKey, old.ConnectorName) != (created.ConnectKey, created.ConnectorName)
         && ShortClassOf(old) == ShortClassOf(created)
-        && new SettingComparison(ConnectorConfig.Of(old), ConnectorConfig.Of(created)).ChangedKeys.All(key =>
-            key is "name" or "tasks.max" or "connector.class"
+        && !(
+            created.IsSink(new LiveRelatedResources(observed))
+            && (GroupOf(old) == GroupOf(created) || ReadOtherTopics(old, created))
         )
-        && !(created.IsSink(new LiveRelatedResources(observed)) && GroupOf(old) == GroupOf(created))
         && observed.Connectors.GetValueOrDefault(created.ConnectKey)?.ContainsKey(created.ConnectorName) != true
         && !ServerPolicy.Of(created.ConnectKey, observed).IsReadOnly;
+
+    /// <summary>A sink with <c>topics.regex</c> may read any topic.</summary>
+    private static bool ReadOtherTopics(KafkaConnector first, KafkaConnector second) =>
+        TopicsOf(first) is { Length: > 0 } topics
+        && TopicsOf(second) is { Length: > 0 } others
+        && !topics.Intersect(others).Any();
+
+    private static string[] TopicsOf(KafkaConnector sink) =>
+        (sink.Settings().Text(SinkTopicRules.TopicsKey) ?? "").Split(
+            ',',
+            StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries
+        );
 
     /// <summary>Returns the most similar connector of the same class that the revision removes, or null.</summary>
     private static KafkaConnector? FindReplaced(KafkaConnector created, RiskContext context)

@@ -12,20 +12,22 @@ public sealed class ConnectorRenameTests : ServiceScenario
 
     private IEnumerable<string> Connectors => Platform.Environment.Connects.Group(Legacy).Connectors.Keys;
 
-    [Fact]
-    public void Rename_waits_for_the_approval_and_a_revert_cancels_it() =>
+    [Theory]
+    [InlineData("config: {table: orders}")]
+    [InlineData("config: {table: orders, batch.size: 500}")]
+    public void Rename_waits_for_the_approval_and_a_revert_cancels_it(string spec) =>
         Platform.Run(async () =>
         {
             await CommitConnectorAsync(Import);
 
-            await CommitConnectorAsync(Renamed);
+            await CommitConnectorAsync(Renamed, spec);
             Assert.Equal([Import.Name], Connectors);
             Assert.Contains("without its offsets", await ConditionAsync(Import, "Blocked"), StringComparison.Ordinal);
 
             await CommitConnectorAsync(Import);
             await AssertReasonAsync(Import, "Blocked", null);
 
-            await CommitConnectorAsync(Renamed);
+            await CommitConnectorAsync(Renamed, spec);
             var approval = new JsonObject { [MetadataKeys.Approve] = "delete until 2026-01-31" };
             var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = approval } };
             await Platform.Environment.Kubernetes.PatchAsync(ResourceKinds.ObjectOf(Import), patch, "kubectl", default);
@@ -34,7 +36,6 @@ public sealed class ConnectorRenameTests : ServiceScenario
         });
 
     [Theory]
-    [InlineData("config: {table: refunds}", "orders")]
     [InlineData("config: {table: orders}, state: stopped", "orders")]
     [InlineData("config: {table: orders}, connectorName: import", "import")]
     public void Replacement_that_repeats_nothing_needs_no_approval(string spec, string expected) =>
@@ -48,11 +49,29 @@ public sealed class ConnectorRenameTests : ServiceScenario
             Assert.Null(await Platform.FindAsync(Import));
         });
 
-    private async Task CommitConnectorAsync(ResourceKey key, string spec = "config: {table: orders}")
+    [Theory]
+    [InlineData("topics: refunds", "orders")]
+    [InlineData("topics: 'refunds, orders'", "import")]
+    [InlineData("topics.regex: 'ord.*'", "import")]
+    public void New_sink_waits_only_if_it_may_read_the_same_topics(string config, string running) =>
+        Platform.Run(async () =>
+        {
+            await CommitConnectorAsync(Import, "config: {topics: orders}", "Sink");
+
+            await CommitConnectorAsync(Renamed, $"config: {{{config}}}", "Sink");
+
+            Assert.Equal([running], Connectors);
+        });
+
+    private async Task CommitConnectorAsync(
+        ResourceKey key,
+        string spec = "config: {table: orders}",
+        string type = "Source"
+    )
     {
         await CommitAsync(
             Service(Legacy, "allowDeletion: true"),
-            Manifest(key, $"connectRef: {{kind: {Legacy.Kind}, name: legacy}}, class: com.example.Source, {spec}")
+            Manifest(key, $"connectRef: {{kind: {Legacy.Kind}, name: legacy}}, class: com.example.{type}, {spec}")
         );
         await Platform.WaitAsync(minutes: 3);
     }

@@ -52,7 +52,12 @@ internal static class OutageManifests
             Schema("returns-value", "first"),
             Manifest("KafkaConnect", "shop", $"{Orders}, replicas: 2"),
             Connector("payments", "second"),
-            Connector("returns", "first"),
+            // A source would count as the replacement of the removed one, which needs an approval.
+            Manifest(
+                "KafkaConnector",
+                "returns",
+                "connectRef: {name: shop}, class: FileStreamSink, config: {file: /data/first, topics: returns}"
+            ),
             Manifest("RestProxy", "partners", $"{Orders}, replicas: 2"),
             .. Enumerable.Range(0, extraTopics).Select(number => Topic($"tenant-{number}", partitions: 1)),
         ]);
