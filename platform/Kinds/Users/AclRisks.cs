@@ -37,10 +37,6 @@ internal static class AclRisks
             && narrow.Name!.StartsWith(wide.Name!, StringComparison.Ordinal);
     }
 
-    /// <summary>Returns whether both patterns can match the same resource.</summary>
-    public static bool Overlap(AclResource first, AclResource second) =>
-        Includes(first, second) || Includes(second, first);
-
     /// <summary>Returns whether one of the other ACLs allows every request that an ACL matches.</summary>
     public static bool IsAllowedBy(AclBinding acl, IEnumerable<AclBinding> others) =>
         others.Any(other =>

@@ -80,7 +80,7 @@ public abstract record UserEffect : Effect
             AclRisks.CountRestrictions(Added, Removed, Added) > 0 ? RiskClass.AccessLoss : RiskClass.Safe;
 
         /// <summary>
-        /// Returns the part that grants no new access. An ACL stays if an omitted grant may replace it, because its
+        /// Returns the part that grants no new access. An ACL stays if an omitted grant includes it, because its
         /// clients would otherwise have neither.
         /// </summary>
         public AlterAcls WithoutGrants()
@@ -89,15 +89,7 @@ public abstract record UserEffect : Effect
                 .Where(acl => acl.Permission == AclPermission.Allow && !AclRisks.IsAllowedBy(acl, Removed))
                 .ToList();
             var revoked = Removed.Where(acl =>
-                acl.Permission == AclPermission.Allow
-                && !grants.Exists(grant =>
-                    AclRisks.Overlap(grant.Resource, acl.Resource)
-                    && (
-                        grant.Operation == acl.Operation
-                        || grant.Operation == AclOperation.All
-                        || acl.Operation == AclOperation.All
-                    )
-                )
+                acl.Permission == AclPermission.Allow && !AclRisks.IsAllowedBy(acl, grants)
             );
             return new AlterAcls(User, [.. Added.Except(grants)], [.. revoked]);
         }

@@ -8,7 +8,7 @@ using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Users;
 
-/// <summary>Each ACL is written as its topic, with a leading <c>!</c> if it denies.</summary>
+/// <summary>Each ACL is written as its topic, with a leading <c>!</c> if it denies, and a trailing <c>+</c> if it allows all operations.</summary>
 public sealed class AclRevocationTests
 {
     private readonly RotationFixture _fixture = new();
@@ -19,6 +19,7 @@ public sealed class AclRevocationTests
     [InlineData("!clicks *", "!orders *", "!clicks !orders *", false)]
     [InlineData("*", "orders", "orders", false)]
     [InlineData("orders", "*", "orders", false)]
+    [InlineData("* clicks", "clicks orders+", "clicks", false)]
     public void Only_grants_wait_for_the_password(string before, string after, string waiting, bool isGraceful) =>
         _fixture.Run(User(before, isGraceful), async () =>
         {
@@ -40,7 +41,11 @@ public sealed class AclRevocationTests
         Assert.NotEmpty(users);
         foreach (var view in users.Values)
         {
-            var acls = view.Acls.Select(acl => (acl.Permission == AclPermission.Deny ? "!" : "") + acl.Resource.Name);
+            var acls = view.Acls.Select(acl =>
+                (acl.Permission == AclPermission.Deny ? "!" : "")
+                + acl.Resource.Name
+                + (acl.Operation == AclOperation.All ? "+" : "")
+            );
             Assert.Equal(expected, string.Join(' ', acls.Order(StringComparer.Ordinal)));
         }
     }
@@ -59,7 +64,8 @@ public sealed class AclRevocationTests
 
     private static string ToAcl(string topic) =>
         $$"""
-            {"resource": {"type": "topic", "name": "{{topic.TrimStart('!')}}"}, "operations": ["Write"],
+            {"resource": {"type": "topic", "name": "{{topic.Trim('!', '+')}}"},
+             "operations": ["{{(topic.EndsWith('+') ? "All" : "Write")}}"],
              "permission": "{{(topic.StartsWith('!') ? "deny" : "allow")}}"}
             """;
 }
