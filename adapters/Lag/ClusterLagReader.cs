@@ -12,7 +12,10 @@ public sealed class ClusterLagReader(IKafkaGroups kafka, TimeProvider time)
     private static readonly TimeSpan RetentionRefreshInterval = TimeSpan.FromMinutes(5);
 
     private readonly RecordAges _ages = new(kafka);
-    private IReadOnlyDictionary<string, TimeSpan> _retention = ImmutableDictionary<string, TimeSpan>.Empty;
+    private IReadOnlyDictionary<string, RetentionLimits> _retention = ImmutableDictionary<
+        string,
+        RetentionLimits
+    >.Empty;
     private HashSet<string> _retentionTopics = [];
     private long _retentionReadAt;
     private LagSnapshot? _previous;
@@ -104,8 +107,7 @@ public sealed class ClusterLagReader(IKafkaGroups kafka, TimeProvider time)
             var partitions = topic
                 .OrderBy(partition => partition.Number)
                 .Select(partition => LagOf(partition, positions[partition], offsets[partition]));
-            TimeSpan? retention = _retention.TryGetValue(topic.Key, out var limit) ? limit : null;
-            topics.Add(new TopicLag(topic.Key, [.. partitions], retention));
+            topics.Add(new TopicLag(topic.Key, [.. partitions], _retention.GetValueOrDefault(topic.Key)?.Age));
         }
 
         return new GroupLag(

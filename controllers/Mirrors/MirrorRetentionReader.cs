@@ -48,13 +48,12 @@ public static class MirrorRetentionReader
             topics.ToDictionary(
                 topic => topic.Key,
                 topic => new TopicRetention(
-                    limits.TryGetValue(topic.Key, out var limit)
-                        ? (long)limit.TotalMilliseconds
-                        : TopicRetention.Unlimited,
+                    (long?)limits.GetValueOrDefault(topic.Key)?.Age?.TotalMilliseconds ?? TopicRetention.Unlimited,
                     MirrorRetention.IsOwn(topic.Value.Config)
                 )
                 {
-                    Bytes = MirrorRetention.BytesOf(topic.Value.Config),
+                    Bytes = limits.GetValueOrDefault(topic.Key)?.Bytes ?? TopicRetention.Unlimited,
+                    HasOwnBytes = MirrorRetention.BytesOf(topic.Value.Config) is not null,
                 },
                 StringComparer.Ordinal
             )

@@ -24,15 +24,15 @@ internal static class ConfigsMessage
     private static readonly ApiRange Versions = new(ApiKey.DescribeConfigs, 4, 4);
 
     /// <summary>Describes the configuration of topics.</summary>
-    /// <param name="setting">The only setting to return; null for all.</param>
+    /// <param name="settings">The settings to return; empty for all.</param>
     public static BrokerRequest<ImmutableArray<ConfigsResponse>> ForTopics(
         IReadOnlyCollection<string> topics,
-        string? setting = null
+        params string[] settings
     ) =>
         new(
             "describe topic configurations",
             Versions,
-            version => Write(version, TopicResource, topics, setting, includeSynonyms: false),
+            version => Write(version, TopicResource, topics, settings, includeSynonyms: false),
             static (_, response) => ReadResponse(response)
         );
 
@@ -54,7 +54,7 @@ internal static class ConfigsMessage
         new(
             "describe group configurations",
             Versions,
-            version => Write(version, GroupResource, groups, setting: null, includeSynonyms: false),
+            version => Write(version, GroupResource, groups, settings: [], includeSynonyms: false),
             static (_, response) => ReadResponse(response, DynamicGroupConfig)
         );
 
@@ -66,7 +66,7 @@ internal static class ConfigsMessage
             $"describe the configuration of broker {broker}",
             Versions,
             version =>
-                Write(version, BrokerResource, [BrokerResourceName(broker)], setting: null, includeSynonyms: true),
+                Write(version, BrokerResource, [BrokerResourceName(broker)], settings: [], includeSynonyms: true),
             static (_, response) => ReadResponse(response)
         );
 
@@ -75,8 +75,7 @@ internal static class ConfigsMessage
         new(
             $"describe the loggers of node {node}",
             Versions,
-            version =>
-                Write(version, LoggerResource, [BrokerResourceName(node)], setting: null, includeSynonyms: false),
+            version => Write(version, LoggerResource, [BrokerResourceName(node)], settings: [], includeSynonyms: false),
             static (_, response) => ReadResponse(response)
         );
 
@@ -87,7 +86,7 @@ internal static class ConfigsMessage
         short version,
         byte resourceType,
         IReadOnlyCollection<string> names,
-        string? setting,
+        string[] settings,
         bool includeSynonyms
     )
     {
@@ -95,10 +94,12 @@ internal static class ConfigsMessage
         foreach (var name in names)
         {
             request.Byte(resourceType).Text(name);
-            if (setting is null)
+            if (settings.Length == 0)
                 request.NullArray();
             else
-                request.ArrayLength(1).Text(setting);
+                request.ArrayLength(settings.Length);
+            foreach (var setting in settings)
+                request.Text(setting);
             request.NoTags();
         }
 

@@ -492,7 +492,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             cancellationToken
         );
 
-    public virtual Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
+    public virtual Task<IReadOnlyDictionary<string, RetentionLimits>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken
     ) =>

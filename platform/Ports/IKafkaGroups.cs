@@ -52,9 +52,9 @@ public interface IKafkaGroups
     );
 
     /// <summary>
-    /// Reads the effective <c>retention.ms</c> of topics. A topic that does not delete records by age is omitted.
+    /// Reads the effective retention of topics. A topic whose configuration cannot be read is omitted.
     /// </summary>
-    Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
+    Task<IReadOnlyDictionary<string, RetentionLimits>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken
     );

@@ -98,10 +98,14 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
         DateTimeOffset now
     ) => ReadFromLeaders(partitions, partition => FirstRecordAfter(partition, time, now));
 
-    public IReadOnlyDictionary<string, TimeSpan> DescribeRetention(IEnumerable<string> names) =>
+    public IReadOnlyDictionary<string, RetentionLimits> DescribeRetention(IEnumerable<string> names) =>
         names
-            .Where(name => RetentionOf(name) is not null)
-            .ToImmutableDictionary(name => name, name => RetentionOf(name)!.Value, StringComparer.Ordinal);
+            .Where(name => topics.Find(name) is not null)
+            .ToImmutableDictionary(
+                name => name,
+                name => new RetentionLimits(RetentionOf(name), SizeLimitOf(name)),
+                StringComparer.Ordinal
+            );
 
     /// <summary>Returns the positions that were committed in stored records, by group.</summary>
     public IEnumerable<IGrouping<string, KeyValuePair<PartitionId, long>>> StoredOffsets() =>
@@ -210,6 +214,17 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
         return limit < 0 || limit > TimeSpan.FromDays(36_500).TotalMilliseconds
             ? null
             : TimeSpan.FromMilliseconds(limit);
+    }
+
+    private long? SizeLimitOf(string name)
+    {
+        var config = topics.Find(name)!.Config;
+        var text = config.GetValueOrDefault("retention.bytes") ?? topics.DefaultRetentionBytes;
+        return
+            config.GetValueOrDefault("cleanup.policy") != "compact"
+            && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var limit)
+            ? limit
+            : null;
     }
 
     private sealed record Traffic(double RecordsPerSecond, DateTimeOffset Since);

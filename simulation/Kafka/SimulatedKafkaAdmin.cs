@@ -426,7 +426,7 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
             cancellationToken
         );
 
-    public Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
+    public Task<IReadOnlyDictionary<string, RetentionLimits>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken
     ) => cluster.RespondAsync(isWrite: false, () => cluster.Groups.DescribeRetention(topics), cancellationToken);

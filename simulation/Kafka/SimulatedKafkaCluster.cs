@@ -118,6 +118,7 @@ public sealed class SimulatedKafkaCluster
         lock (Gate)
         {
             Topics.DefaultMinimumInSync = NumberOrOne("min.insync.replicas");
+            Topics.DefaultRetentionBytes = cluster?.At("spec", "config", "log.retention.bytes")?.ToString();
             Topics.DefaultPartitions = NumberOrOne("num.partitions");
             Topics.DefaultReplicationFactor = NumberOrOne("default.replication.factor");
             var resource = cluster is null ? null : ResourceJson.TryRead<KafkaCluster>(cluster.Json);

@@ -19,6 +19,8 @@ internal sealed class SimulatedTopics(BrokerSet brokers)
     /// <summary>The cluster's <c>num.partitions</c>.</summary>
     public int DefaultPartitions { get; set; } = 1;
 
+    public string? DefaultRetentionBytes { get; set; }
+
     /// <summary>The cluster's <c>default.replication.factor</c>.</summary>
     public int DefaultReplicationFactor { get; set; } = 1;
 

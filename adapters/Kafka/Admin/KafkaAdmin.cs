@@ -396,7 +396,7 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         CancellationToken cancellationToken
     ) => _offsets.DescribeTopicIdsAsync(topics, cancellationToken);
 
-    public Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
+    public Task<IReadOnlyDictionary<string, RetentionLimits>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken
     ) => _offsets.DescribeRetentionAsync(topics, cancellationToken);

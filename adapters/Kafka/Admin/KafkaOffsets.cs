@@ -52,22 +52,40 @@ internal sealed class KafkaOffsets(KafkaMetadata metadata, BrokerCalls calls)
             .ToDictionary(topic => topic.Name, topic => $"{topic.Id:N}", StringComparer.Ordinal);
     }
 
-    public async Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
+    public async Task<IReadOnlyDictionary<string, RetentionLimits>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken
     )
     {
-        var policies = await ReadSettingAsync(topics, "cleanup.policy", cancellationToken);
-        var deleting = policies.Keys.Where(topic => policies[topic].Contains("delete", StringComparison.Ordinal));
-        var retention = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
-        foreach (var (topic, text) in await ReadSettingAsync(deleting, "retention.ms", cancellationToken))
+        var retention = new Dictionary<string, RetentionLimits>(StringComparer.Ordinal);
+        foreach (var chunk in topics.Chunk(TopicsPerRequest))
         {
-            var isLimited = long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds);
-            if (isLimited && milliseconds < MaxRetention.TotalMilliseconds)
-                retention[topic] = TimeSpan.FromMilliseconds(milliseconds);
+            var request = ConfigsMessage.ForTopics(chunk, "cleanup.policy", "retention.ms", "retention.bytes");
+            foreach (var topic in await metadata.RequestAsync(request, cancellationToken))
+            {
+                if (!topic.Error.IsError)
+                    retention[topic.Name] = LimitsOf(topic);
+            }
         }
 
         return retention;
+    }
+
+    private static RetentionLimits LimitsOf(ConfigsResponse topic)
+    {
+        if (ValueOf("cleanup.policy")?.Contains("delete", StringComparison.Ordinal) == false)
+            return new RetentionLimits(Age: null, Bytes: null);
+        var age = LimitOf("retention.ms");
+        return new RetentionLimits(
+            age < MaxRetention.TotalMilliseconds ? TimeSpan.FromMilliseconds(age.Value) : null,
+            LimitOf("retention.bytes")
+        );
+
+        string? ValueOf(string key) => topic.Settings.FirstOrDefault(setting => setting.Name == key)?.Value;
+
+        // A negative number means unlimited.
+        long? LimitOf(string key) =>
+            long.TryParse(ValueOf(key), NumberStyles.None, CultureInfo.InvariantCulture, out var limit) ? limit : null;
     }
 
     private static async Task<Dictionary<PartitionId, Observed<OffsetRange>>> ListAsync(
@@ -158,23 +176,4 @@ internal sealed class KafkaOffsets(KafkaMetadata metadata, BrokerCalls calls)
         topic.Error == ErrorCode.NoError
             ? partition.Number < 0 || partition.Number >= topic.Partitions.Length
             : topic.Error is ErrorCode.UnknownTopicOrPart or ErrorCode.TopicException;
-
-    private async Task<Dictionary<string, string>> ReadSettingAsync(
-        IEnumerable<string> topics,
-        string name,
-        CancellationToken cancellationToken
-    )
-    {
-        var values = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var chunk in topics.Chunk(TopicsPerRequest))
-        {
-            foreach (var topic in await metadata.RequestAsync(ConfigsMessage.ForTopics(chunk, name), cancellationToken))
-            {
-                if (topic.Settings.FirstOrDefault(setting => setting.Name == name)?.Value is { } value)
-                    values[topic.Name] = value;
-            }
-        }
-
-        return values;
-    }
 }

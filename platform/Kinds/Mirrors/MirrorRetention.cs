@@ -106,7 +106,7 @@ public sealed class MirrorRetention
             return Describe([.. shorter]);
 
         return SettingComparison.Limit(defaults, SizeKey) < long.MaxValue
-            && added.Find(topic => (topic.Target ?? topic.Source).Bytes is null).Name is { } limited
+            && added.Find(topic => !(topic.Target ?? topic.Source).HasOwnBytes).Name is { } limited
                 ? $"topic {limited} would inherit {SizeKey}={defaults[SizeKey]} in the target, which then deletes records "
                     + $"that the source may keep, so set {SizeKey} in a KafkaTopic of the target"
             : running is null ? FindLossOfLaterTopics(mirror, selection, inSource, defaults)
@@ -124,7 +124,7 @@ public sealed class MirrorRetention
     /// <summary>Returns whether the configuration of a topic determines its retention without the defaults.</summary>
     public static bool IsOwn(IReadOnlyDictionary<string, string> config) => MillisecondsOf(config) is not null;
 
-    /// <inheritdoc cref="TopicRetention.Bytes"/>
+    /// <returns>Null if the configuration does not determine the size limit.</returns>
     public static long? BytesOf(IReadOnlyDictionary<string, string> config) =>
         SettingComparison.Items(config, PolicyKey)?.Contains("delete") == false
             ? TopicRetention.Unlimited

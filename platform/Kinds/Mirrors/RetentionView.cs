@@ -13,8 +13,11 @@ public sealed record TopicRetention(long Milliseconds, bool IsOwn)
     /// <summary>A retention of 100 years counts as unlimited, as it does in what Kafka reports.</summary>
     internal const long MaxMilliseconds = 36_500L * 86_400_000;
 
-    /// <summary>The size limit of a partition, or <see cref="Unlimited"/>. Null if it is the default of the brokers.</summary>
-    public long? Bytes { get; init; }
+    /// <summary>The size limit of a partition, or <see cref="Unlimited"/>.</summary>
+    public long Bytes { get; init; } = Unlimited;
+
+    /// <summary>False if <see cref="Bytes"/> is a default of the brokers.</summary>
+    public bool HasOwnBytes { get; init; }
 
     /// <summary>Whether the plan changes the KafkaTopic.</summary>
     internal bool IsChanged { get; init; }

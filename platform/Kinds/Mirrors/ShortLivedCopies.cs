@@ -20,7 +20,6 @@ public static class ShortLivedCopies
         ObservedState observed
     )
     {
-        var defaultBytes = MirrorRetention.BytesOf(TopicDefaults.Of(SettingComparison.ConfigOf(target.Spec.Config)));
         var acceptsDefaults = MirrorRetention.UsesTargetDefaults(mirror);
         var declared = new Lazy<ILookup<string, KafkaTopic>>(() => FindDeclared(target, observed));
         var found = new HashSet<string>(StringComparer.Ordinal);
@@ -30,16 +29,15 @@ public static class ShortLivedCopies
             if (!inTarget.Topics.TryGetValue(name, out var copy))
                 continue;
             var expiresEarlier = copy.Milliseconds < source.Milliseconds && (copy.IsOwn || !acceptsDefaults);
-            // The default size limit of the source is unknown, so only a limit of the topic itself is compared.
-            var isSmaller = (copy.Bytes ?? (acceptsDefaults ? null : defaultBytes)) < source.Bytes;
+            var isSmaller = copy.Bytes < source.Bytes && (copy.HasOwnBytes || !acceptsDefaults);
             if (
                 (expiresEarlier && !IsDeclared(MirrorRetention.MillisecondsOf, copy.Milliseconds))
-                || (isSmaller && !IsDeclared(MirrorRetention.BytesOf, copy.Bytes ?? defaultBytes))
+                || (isSmaller && !IsDeclared(MirrorRetention.BytesOf, copy.Bytes))
             )
                 found.Add(topic);
 
             // A manifest that has not been applied to Kafka decides nothing.
-            bool IsDeclared(Func<IReadOnlyDictionary<string, string>, long?> read, long? actual) =>
+            bool IsDeclared(Func<IReadOnlyDictionary<string, string>, long?> read, long actual) =>
                 declared.Value[name].Any(manifest => read(SettingComparison.ConfigOf(manifest.Spec.Config)) == actual);
         }
 

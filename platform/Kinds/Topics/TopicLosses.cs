@@ -61,9 +61,9 @@ public static class TopicLosses
         && view.Config.GetValueOrDefault("cleanup.policy")?.Contains("delete", StringComparison.Ordinal) != false;
 
     /// <param name="effective">The retentions that Kafka reports. A topic without one keeps its records.</param>
-    public static TopicView WithRetention(TopicView view, IReadOnlyDictionary<string, TimeSpan> effective)
+    public static TopicView WithRetention(TopicView view, IReadOnlyDictionary<string, RetentionLimits> effective)
     {
-        var milliseconds = effective.TryGetValue(view.Name, out var retention) ? (long)retention.TotalMilliseconds : -1;
+        var milliseconds = (long?)effective.GetValueOrDefault(view.Name)?.Age?.TotalMilliseconds ?? -1;
         return view with { Config = view.Config.Add(RetentionMs, milliseconds.ToString(CultureInfo.InvariantCulture)) };
     }
 

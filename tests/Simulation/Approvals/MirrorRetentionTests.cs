@@ -136,6 +136,25 @@ public sealed class MirrorRetentionTests
             Assert.Equal("AllRecordsCopied", CaughtUpReason(platform));
         });
 
+    [Fact]
+    public void Running_mirror_reports_a_size_limit_that_only_the_copy_inherits() =>
+        Run(async platform =>
+        {
+            await platform.CommitAsync("servers.yaml", Servers);
+            var source = platform.Platform.Environment.Kafka.Cluster(ResourceKey.Of(Cluster.Kind, "streaming", "old"));
+            source
+                .Topics.Create("refunds", 2, 1, ImmutableDictionary<string, string>.Empty)
+                .Partitions[0]
+                .Records.Append(10);
+            await platform.CommitAsync(MirrorFile, MirrorOf("refunds"));
+            Assert.Equal("AllRecordsCopied", CaughtUpReason(platform));
+
+            platform.Platform.Environment.Kafka.Cluster(Cluster).Topics.DefaultRetentionBytes = "1000000";
+            await platform.WaitAsync();
+
+            Assert.Equal("RetentionTooShort", CaughtUpReason(platform));
+        });
+
     private static string CaughtUpReason(GuardedPlatform platform) =>
         MirrorStatus.Read(platform.Find(Mirror)).Conditions.Single(condition => condition.Type == "CaughtUp").Reason;
 

@@ -16,7 +16,7 @@ public sealed class InheritedRetentionTests
     [InlineData("""{"log.retention.bytes": 1000000}""", true, "a later topic would inherit retention.bytes=1000000")]
     public void New_copy_must_not_inherit_a_limit_of_the_target(string config, bool decidesItsSize, string? expected)
     {
-        var topic = new TopicRetention(Week, IsOwn: false) { Bytes = decidesItsSize ? 1 : null };
+        var topic = new TopicRetention(Week, IsOwn: false) { HasOwnBytes = decidesItsSize };
 
         var loss = MirrorRetention.FindInheritedLoss(
             (KafkaMirror)MirrorPlanningTests.Mirror.Value,
@@ -40,7 +40,7 @@ public sealed class InheritedRetentionTests
     {
         var mirror = (KafkaMirror)MirrorPlanningTests.Mirror.Value;
         var inSource = new TopicRetention(Week, IsOwn: false);
-        var declared = new TopicRetention(Week, IsOwn: true) { Bytes = 1 };
+        var declared = new TopicRetention(Week, IsOwn: true) { HasOwnBytes = true };
 
         var loss = MirrorRetention.FindInheritedLoss(
             mirror with
@@ -58,13 +58,13 @@ public sealed class InheritedRetentionTests
     }
 
     [Theory]
-    [InlineData("{}", Week, "source", false)]
-    [InlineData("{}", Week - 1, "source", true)]
-    [InlineData("{}", Week - 1, "target", false)]
-    [InlineData("""{"log.retention.bytes": 1000000}""", Week, "source", true)]
-    [InlineData("""{"log.retention.bytes": 1000000}""", Week, "target", false)]
+    [InlineData(2_000_000, Week, "source", false)]
+    [InlineData(2_000_000, Week - 1, "source", true)]
+    [InlineData(2_000_000, Week - 1, "target", false)]
+    [InlineData(1_000_000, Week, "source", true)]
+    [InlineData(1_000_000, Week, "target", false)]
     public void Copy_that_inherited_a_limit_is_short_lived_unless_the_mirror_accepts_it(
-        string config,
+        long bytes,
         long inTarget,
         string defaultsFrom,
         bool isShortLived
@@ -78,11 +78,13 @@ public sealed class InheritedRetentionTests
             {
                 Spec = mirror.Spec with { Config = settings },
             },
-            (KafkaCluster)World.Cluster(config: config).Value,
+            (KafkaCluster)World.Cluster().Value,
             new RetentionView(
                 new Dictionary<string, TopicRetention> { ["orders.v1"] = new(Week, IsOwn: false) { Bytes = 2_000_000 } }
             ),
-            new RetentionView(new Dictionary<string, TopicRetention> { ["orders.v1"] = new(inTarget, IsOwn: false) }),
+            new RetentionView(
+                new Dictionary<string, TopicRetention> { ["orders.v1"] = new(inTarget, IsOwn: false) { Bytes = bytes } }
+            ),
             new World().Observed
         );
 
