@@ -91,12 +91,21 @@ internal static class ConnectorRenames
         && created.Spec.State != ConnectorState.Stopped
         && (old.ConnectKey, old.ConnectorName) != (created.ConnectKey, created.ConnectorName)
         && ShortClassOf(old) == ShortClassOf(created)
+        && AreRelated(old, created)
         && !(
             created.IsSink(new LiveRelatedResources(observed))
             && (GroupOf(old) == GroupOf(created) || ReadOtherTopics(old, created))
         )
         && observed.Connectors.GetValueOrDefault(created.ConnectKey)?.ContainsKey(created.ConnectorName) != true
         && !ServerPolicy.Of(created.ConnectKey, observed).IsReadOnly;
+
+    /// <summary>Another team may add a connector of the same class elsewhere, which must not wait.</summary>
+    private static bool AreRelated(KafkaConnector old, KafkaConnector created) =>
+        old.Key.Namespace == created.Key.Namespace
+        || old.ConnectKey == created.ConnectKey
+        || new SettingComparison(ConnectorConfig.Of(old), ConnectorConfig.Of(created)).ChangedKeys.All(key =>
+            key is "name" or "tasks.max" or "connector.class"
+        );
 
     /// <summary>A sink with <c>topics.regex</c> may read any topic.</summary>
     private static bool ReadOtherTopics(KafkaConnector first, KafkaConnector second) =>
@@ -139,8 +148,13 @@ internal static class ConnectorRenames
             && other.ConnectKey == old.ConnectKey
         );
 
-    private static string ShortClassOf(KafkaConnector connector) =>
-        ConnectorExtensions.SimpleName(connector.Spec.Class);
+    /// <summary>Kafka Connect accepts a class without its package, and also without this suffix.</summary>
+    private static string ShortClassOf(KafkaConnector connector)
+    {
+        const string Suffix = "Connector";
+        var name = ConnectorExtensions.SimpleName(connector.Spec.Class);
+        return name.EndsWith(Suffix, StringComparison.Ordinal) ? name[..^Suffix.Length] : name;
+    }
 
     private static string GroupOf(KafkaConnector sink) =>
         sink.Settings().Text(GroupKey) ?? $"connect-{sink.ConnectorName}";

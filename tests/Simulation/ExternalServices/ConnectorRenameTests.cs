@@ -49,6 +49,18 @@ public sealed class ConnectorRenameTests : ServiceScenario
             Assert.Null(await Platform.FindAsync(Import));
         });
 
+    [Fact]
+    public void Rename_waits_although_the_class_gets_another_alias() =>
+        Platform.Run(async () =>
+        {
+            await CommitConnectorAsync(Import);
+
+            await CommitConnectorAsync(Renamed, type: "SourceConnector");
+
+            Assert.Equal([Import.Name], Connectors);
+            Assert.Contains("without its offsets", await ConditionAsync(Import, "Blocked"), StringComparison.Ordinal);
+        });
+
     [Theory]
     [InlineData("topics: refunds", "orders")]
     [InlineData("topics: 'refunds, orders'", "import")]
