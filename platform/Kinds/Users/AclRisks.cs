@@ -43,6 +43,18 @@ internal static class AclRisks
             other.Permission == AclPermission.Allow && Includes(other.Resource, acl.Resource) && Implies(other, acl)
         );
 
+    /// <summary>Returns the ACL that matches the requests which both match, or null if no single one does.</summary>
+    public static AclBinding? Intersect(AclBinding first, AclBinding second)
+    {
+        var common = first with
+        {
+            Resource = Includes(first.Resource, second.Resource) ? second.Resource : first.Resource,
+            Operation = first.Operation == AclOperation.All ? second.Operation : first.Operation,
+            Host = first.Host == AclBinding.Wildcard ? second.Host : first.Host,
+        };
+        return IsAllowedBy(common, [second]) ? common : null;
+    }
+
     private static bool IsWildcard(AclResource resource) =>
         resource is { PatternType: AclPatternType.Literal, Name: AclBinding.Wildcard };
 

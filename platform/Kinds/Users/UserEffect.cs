@@ -80,18 +80,21 @@ public abstract record UserEffect : Effect
             AclRisks.CountRestrictions(Added, Removed, Added) > 0 ? RiskClass.AccessLoss : RiskClass.Safe;
 
         /// <summary>
-        /// Returns the part that grants no new access. An ACL stays if an omitted grant includes it, because its
-        /// clients would otherwise have neither.
+        /// Returns the part that grants no new access. A removed ACL is narrowed to what an omitted grant also
+        /// allows, because its clients would otherwise have neither.
         /// </summary>
         public AlterAcls WithoutGrants()
         {
             var grants = Added
                 .Where(acl => acl.Permission == AclPermission.Allow && !AclRisks.IsAllowedBy(acl, Removed))
                 .ToList();
-            var revoked = Removed.Where(acl =>
-                acl.Permission == AclPermission.Allow && !AclRisks.IsAllowedBy(acl, grants)
-            );
-            return new AlterAcls(User, [.. Added.Except(grants)], [.. revoked]);
+            var revoked = Removed
+                .Where(acl => acl.Permission == AclPermission.Allow && !AclRisks.IsAllowedBy(acl, grants))
+                .ToList();
+            var common = revoked
+                .SelectMany(acl => grants.Select(grant => AclRisks.Intersect(acl, grant)))
+                .OfType<AclBinding>();
+            return new AlterAcls(User, [.. Added.Except(grants).Union(common)], [.. revoked]);
         }
     }
 

@@ -91,6 +91,23 @@ public sealed class TakeoverApprovalTests
             Assert.True(platform.Kafka.Accepts(name, Legacy) && HasAcl(platform.Kafka, name));
         });
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Removed_ACL_of_an_applied_user_does_not_wait_with_the_takeover_of_its_password(bool isLater) =>
+        RunWithPrincipal("export", async platform =>
+        {
+            await platform.CommitAsync(File, Manifest(ReadsLedger));
+            if (isLater)
+                await platform.CommitAsync(File, Manifest($"{Generated}, {ReadsLedger}"));
+
+            await platform.CommitAsync(File, Manifest(Generated));
+
+            Assert.Equal(NeededApproval.Code, platform.BlockOf(Export)?.Code);
+            Assert.True(platform.Kafka.Accepts("export", Legacy));
+            Assert.False(HasAcl(platform.Kafka, "export"));
+        });
+
     [Fact]
     public void Takeover_waits_on_a_cluster_that_allows_data_loss() => RunWithPrincipal("export", async platform =>
         {

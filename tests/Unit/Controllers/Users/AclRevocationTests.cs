@@ -19,7 +19,7 @@ public sealed class AclRevocationTests
     [InlineData("!clicks *", "!orders *", "!clicks !orders *", false)]
     [InlineData("*", "orders", "orders", false)]
     [InlineData("orders", "*", "orders", false)]
-    [InlineData("* clicks", "clicks orders+", "clicks", false)]
+    [InlineData("* clicks", "clicks orders+", "clicks orders", false)]
     public void Only_grants_wait_for_the_password(string before, string after, string waiting, bool isGraceful) =>
         _fixture.Run(User(before, isGraceful), async () =>
         {
