@@ -44,17 +44,12 @@ public static class MirrorRetentionReader
             ? (await admin.ListTopicsAsync(cancellationToken)).Topics
             : await admin.DescribeTopicsAsync(names, cancellationToken);
         var limits = await admin.DescribeRetentionAsync([.. topics.Keys], cancellationToken);
+        if (topics.Keys.FirstOrDefault(topic => !limits.ContainsKey(topic)) is { } unknown)
+            throw new ServerApiException(isRejection: false, $"Kafka did not report the retention of topic {unknown}");
         return new RetentionView(
             topics.ToDictionary(
                 topic => topic.Key,
-                topic => new TopicRetention(
-                    (long?)limits.GetValueOrDefault(topic.Key)?.Age?.TotalMilliseconds ?? TopicRetention.Unlimited,
-                    MirrorRetention.IsOwn(topic.Value.Config)
-                )
-                {
-                    Bytes = limits.GetValueOrDefault(topic.Key)?.Bytes ?? TopicRetention.Unlimited,
-                    HasOwnBytes = MirrorRetention.BytesOf(topic.Value.Config) is not null,
-                },
+                topic => TopicRetention.Of(limits[topic.Key], topic.Value.Config),
                 StringComparer.Ordinal
             )
         );

@@ -103,7 +103,7 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
             .Where(name => topics.Find(name) is not null)
             .ToImmutableDictionary(
                 name => name,
-                name => new RetentionLimits(RetentionOf(name), SizeLimitOf(name)),
+                name => new RetentionLimits(RetentionOf(name), SizeLimitOf(name), Compacts(name)),
                 StringComparer.Ordinal
             );
 
@@ -215,6 +215,10 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
             ? null
             : TimeSpan.FromMilliseconds(limit);
     }
+
+    private bool Compacts(string name) =>
+        topics.Find(name)!.Config.GetValueOrDefault("cleanup.policy")?.Contains("compact", StringComparison.Ordinal)
+        == true;
 
     private long? SizeLimitOf(string name)
     {

@@ -73,12 +73,15 @@ internal sealed class KafkaOffsets(KafkaMetadata metadata, BrokerCalls calls)
 
     private static RetentionLimits LimitsOf(ConfigsResponse topic)
     {
-        if (ValueOf("cleanup.policy")?.Contains("delete", StringComparison.Ordinal) == false)
-            return new RetentionLimits(Age: null, Bytes: null);
+        var policy = ValueOf("cleanup.policy") ?? "delete";
+        var compacts = policy.Contains("compact", StringComparison.Ordinal);
+        if (!policy.Contains("delete", StringComparison.Ordinal))
+            return new RetentionLimits(Age: null, Bytes: null, compacts);
         var age = LimitOf("retention.ms");
         return new RetentionLimits(
             age < MaxRetention.TotalMilliseconds ? TimeSpan.FromMilliseconds(age.Value) : null,
-            LimitOf("retention.bytes")
+            LimitOf("retention.bytes"),
+            compacts
         );
 
         string? ValueOf(string key) => topic.Settings.FirstOrDefault(setting => setting.Name == key)?.Value;

@@ -105,12 +105,14 @@ public sealed class MirrorRetention
         if (shorter.Count > 0)
             return Describe([.. shorter]);
 
-        return SettingComparison.Limit(defaults, SizeKey) < long.MaxValue
-            && added.Find(topic => !(topic.Target ?? topic.Source).HasOwnBytes).Name is { } limited
-                ? $"topic {limited} would inherit {SizeKey}={defaults[SizeKey]} in the target, which then deletes records "
-                    + $"that the source may keep, so set {SizeKey} in a KafkaTopic of the target"
-            : running is null ? FindLossOfLaterTopics(mirror, selection, inSource, defaults)
-            : null;
+        foreach (var (name, source, existing) in added)
+        {
+            if (FindInheritedSetting(source, existing, defaults) is { } key)
+                return $"topic {name} would inherit {key}={defaults[key]} in the target, which then deletes records "
+                    + $"that the source may keep, so set {key} in a KafkaTopic of the target";
+        }
+
+        return running is null ? FindLossOfLaterTopics(mirror, selection, inSource, defaults) : null;
     }
 
     /// <summary>Returns whether <c>spec.config</c> asks for the defaults of the target, whatever they are.</summary>
@@ -121,14 +123,29 @@ public sealed class MirrorRetention
             "target"
         );
 
-    /// <summary>Returns whether the configuration of a topic determines its retention without the defaults.</summary>
-    public static bool IsOwn(IReadOnlyDictionary<string, string> config) => MillisecondsOf(config) is not null;
-
     /// <returns>Null if the configuration does not determine the size limit.</returns>
-    public static long? BytesOf(IReadOnlyDictionary<string, string> config) =>
+    internal static long? BytesOf(IReadOnlyDictionary<string, string> config) =>
         SettingComparison.Items(config, PolicyKey)?.Contains("delete") == false
             ? TopicRetention.Unlimited
             : (long?)SettingComparison.Limit(config, SizeKey);
+
+    /// <returns>Null if the configuration has no cleanup policy.</returns>
+    internal static bool? Compacts(IReadOnlyDictionary<string, string> config) =>
+        SettingComparison.Items(config, PolicyKey)?.Contains("compact");
+
+    /// <summary>Returns the key of a size limit or a compaction that only the copy would inherit, or null.</summary>
+    /// <param name="existing">Null if MirrorMaker creates the copy, with the settings that the source's topic overrides.</param>
+    private static string? FindInheritedSetting(
+        TopicRetention source,
+        TopicRetention? existing,
+        Dictionary<string, string> defaults
+    )
+    {
+        var copy = existing ?? source;
+        if (!copy.HasOwnPolicy && !source.Compacts && Compacts(defaults) == true)
+            return PolicyKey;
+        return !copy.HasOwnBytes && SettingComparison.Limit(defaults, SizeKey) < source.Bytes ? SizeKey : null;
+    }
 
     /// <summary>
     /// A pattern also selects topics that do not exist yet, and MirrorMaker copies them without another change. A selected
@@ -158,8 +175,11 @@ public sealed class MirrorRetention
             return $"a later topic would inherit the retention {Format(retention)} in the target but "
                 + $"{Format(inherited.Milliseconds)} in the source; {Remedy}";
 
-        return SettingComparison.Limit(defaults, SizeKey) < long.MaxValue
-            ? $"a later topic would inherit {SizeKey}={defaults[SizeKey]} in the target; {Remedy}"
+        // If no topic shows the defaults of the source, they may keep everything.
+        var later = inSource.Topics.Values.FirstOrDefault(topic => topic is { HasOwnBytes: false, HasOwnPolicy: false })
+            ?? new TopicRetention(TopicRetention.Unlimited, IsOwn: false);
+        return FindInheritedSetting(later, existing: null, defaults) is { } key
+            ? $"a later topic would inherit {key}={defaults[key]} in the target; {Remedy}"
             : null;
     }
 
@@ -251,7 +271,10 @@ public sealed class MirrorRetention
             var own = SettingComparison.ConfigOf(topic.Spec.Config);
             var effective = own.UnionBy(defaults, setting => setting.Key).ToDictionary(StringComparer.Ordinal);
             if (MillisecondsOf(effective) is { } milliseconds)
-                topics[topic.TopicName] = new TopicRetention(milliseconds, IsOwn(own)) { IsChanged = isChanged };
+                topics[topic.TopicName] = new TopicRetention(milliseconds, MillisecondsOf(own) is not null)
+                {
+                    IsChanged = isChanged,
+                };
         }
 
         return topics;

@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Observation;
+
 namespace GitOpsKafka.Platform.Kinds.Mirrors;
 
 /// <summary>The retention of the readable topics of a cluster, by name. Immutable.</summary>
@@ -18,6 +20,22 @@ public sealed record TopicRetention(long Milliseconds, bool IsOwn)
 
     /// <summary>False if <see cref="Bytes"/> is a default of the brokers.</summary>
     public bool HasOwnBytes { get; init; }
+
+    /// <inheritdoc cref="RetentionLimits.Compacts"/>
+    public bool Compacts { get; init; }
+
+    /// <summary>False if <see cref="Compacts"/> is a default of the brokers.</summary>
+    public bool HasOwnPolicy { get; init; }
+
+    /// <param name="own">The settings that the topic overrides.</param>
+    public static TopicRetention Of(RetentionLimits effective, IReadOnlyDictionary<string, string> own) =>
+        new((long?)effective.Age?.TotalMilliseconds ?? Unlimited, MirrorRetention.MillisecondsOf(own) is not null)
+        {
+            Bytes = effective.Bytes ?? Unlimited,
+            HasOwnBytes = MirrorRetention.BytesOf(own) is not null,
+            Compacts = effective.Compacts,
+            HasOwnPolicy = MirrorRetention.Compacts(own) is not null,
+        };
 
     /// <summary>Whether the plan changes the KafkaTopic.</summary>
     internal bool IsChanged { get; init; }

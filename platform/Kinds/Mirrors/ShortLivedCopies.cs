@@ -30,15 +30,20 @@ public static class ShortLivedCopies
                 continue;
             var expiresEarlier = copy.Milliseconds < source.Milliseconds && (copy.IsOwn || !acceptsDefaults);
             var isSmaller = copy.Bytes < source.Bytes && (copy.HasOwnBytes || !acceptsDefaults);
+            var onlyCopyCompacts = copy.Compacts && !source.Compacts && (copy.HasOwnPolicy || !acceptsDefaults);
             if (
                 (expiresEarlier && !IsDeclared(MirrorRetention.MillisecondsOf, copy.Milliseconds))
                 || (isSmaller && !IsDeclared(MirrorRetention.BytesOf, copy.Bytes))
+                || (onlyCopyCompacts && !IsDeclared(MirrorRetention.Compacts, true))
             )
                 found.Add(topic);
 
             // A manifest that has not been applied to Kafka decides nothing.
-            bool IsDeclared(Func<IReadOnlyDictionary<string, string>, long?> read, long actual) =>
-                declared.Value[name].Any(manifest => read(SettingComparison.ConfigOf(manifest.Spec.Config)) == actual);
+            bool IsDeclared<T>(Func<IReadOnlyDictionary<string, string>, T?> read, T actual)
+                where T : struct =>
+                declared
+                    .Value[name]
+                    .Any(manifest => actual.Equals(read(SettingComparison.ConfigOf(manifest.Spec.Config))));
         }
 
         return found;

@@ -14,9 +14,11 @@ public sealed class InheritedRetentionTests
     [InlineData("""{"log.retention.hours": 24}""", false, "is 1d in the target but 7d in the source")]
     [InlineData("""{"log.retention.bytes": 1000000}""", false, "orders.v1 would inherit retention.bytes=1000000")]
     [InlineData("""{"log.retention.bytes": 1000000}""", true, "a later topic would inherit retention.bytes=1000000")]
+    [InlineData("""{"log.cleanup.policy": "compact"}""", false, "orders.v1 would inherit cleanup.policy=compact")]
+    [InlineData("""{"log.retention.bytes": 2000000}""", false, null)]
     public void New_copy_must_not_inherit_a_limit_of_the_target(string config, bool decidesItsSize, string? expected)
     {
-        var topic = new TopicRetention(Week, IsOwn: false) { HasOwnBytes = decidesItsSize };
+        var topic = new TopicRetention(Week, IsOwn: false) { Bytes = 2_000_000, HasOwnBytes = decidesItsSize };
 
         var loss = MirrorRetention.FindInheritedLoss(
             (KafkaMirror)MirrorPlanningTests.Mirror.Value,
@@ -89,6 +91,30 @@ public sealed class InheritedRetentionTests
         );
 
         Assert.Equal(isShortLived, found.Contains("orders.v1"));
+    }
+
+    [Theory]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public void Compacted_copy_is_short_lived_unless_the_source_compacts_too(bool inSource, bool isShortLived)
+    {
+        var found = ShortLivedCopies.Find(
+            (KafkaMirror)MirrorPlanningTests.Mirror.Value,
+            (KafkaCluster)World.Cluster().Value,
+            ViewOf(inSource),
+            ViewOf(compacts: true),
+            new World().Observed
+        );
+
+        Assert.Equal(isShortLived, found.Contains("orders.v1"));
+
+        static RetentionView ViewOf(bool compacts) =>
+            new(
+                new Dictionary<string, TopicRetention>
+                {
+                    ["orders.v1"] = new(Week, IsOwn: false) { Compacts = compacts },
+                }
+            );
     }
 
     [Fact]
