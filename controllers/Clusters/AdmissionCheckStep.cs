@@ -17,29 +17,25 @@ internal sealed class AdmissionCheckStep(
     SecurityRecordStep recordSecurity
 ) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        var update = snapshot
+        var update = run
             .Change?.Effects.OfType<Effect.ApplyObject>()
             .FirstOrDefault(write => write.Exists && write.Desired.Key == run.Desired.Manifest.Key);
-        if (update is null || !WritesEarlier(run, snapshot) || await writer.IsAdmittedAsync(update, cancellationToken))
-            return new ClusterStepResult.Continue(snapshot);
+        if (update is null || !WritesEarlier(run) || await writer.IsAdmittedAsync(update, cancellationToken))
+            return new ClusterStepResult.Continue();
 
         // The webhook does not record a dry run in the audit log, so the denial must come from the write itself.
         await writer.ApplyAsync(update, cancellationToken);
         run.RecordOnce(update);
         // The denial has ended in between. The next plan no longer knows the previous spec.
-        await recordSecurity.ExecuteAsync(run, snapshot, cancellationToken);
-        await recordScaling.ExecuteAsync(run, snapshot, cancellationToken);
+        await recordSecurity.ExecuteAsync(run, cancellationToken);
+        await recordScaling.ExecuteAsync(run, cancellationToken);
         return new ClusterStepResult.Replan();
     }
 
-    private static bool WritesEarlier(ClusterRun run, ClusterSnapshot snapshot) =>
-        snapshot.FindEffect<ClusterEffect.MovePartitions>() is { Scaling.IsRecorded: false }
-        || snapshot.FindEffect<ClusterEffect.ConvertSecurity>() is not null
+    private static bool WritesEarlier(ClusterRun run) =>
+        run.FindEffect<ClusterEffect.MovePartitions>() is { Scaling.IsRecorded: false }
+        || run.FindEffect<ClusterEffect.ConvertSecurity>() is not null
         || !ClusterCertificates.TlsNodes(run.Cluster).IsEmpty;
 }

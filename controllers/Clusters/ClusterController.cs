@@ -66,15 +66,13 @@ internal sealed class ClusterController(
     /// </summary>
     public async Task ReportAsync(Run run, ResourceHealth health, CancellationToken cancellationToken)
     {
-        if (run is not ClusterRun { LastSnapshot: { } snapshot } clusterRun)
+        if (run is not ClusterRun { LastSnapshot: not null } clusterRun)
             return;
         // Without the record, the status of a healthy cluster would not keep the failure that triggers the retry.
         var isUnconfirmed = clusterRun.DeletesRecordsSooner && health.Reason == FailedAttempt.UpdateUnconfirmed;
         if (health is ResourceHealth.Progressing)
             reporter.ReportWaiting(clusterRun, health.Message);
-        else if (
-            (clusterRun.AreSettingsPending || isUnconfirmed) && snapshot.Observed.Find(run.Resource.Key) is { } live
-        )
+        else if ((clusterRun.AreSettingsPending || isUnconfirmed) && clusterRun.Live is { } live)
             await status.WriteRecordAsync(live, PendingSettings.Field, _ => true, cancellationToken);
     }
 
@@ -83,15 +81,16 @@ internal sealed class ClusterController(
     private async Task<StepResult> TakeStepAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         var snapshot = await planner.ObserveAsync(run, cancellationToken);
-        if (run.LastSnapshot is null)
-            await pauses.BeginAsync(run, snapshot.Observed, cancellationToken);
+        var isFirstPass = run.LastSnapshot is null;
         run.LastSnapshot = snapshot;
-        if (await UpdateRecordsAsync(run, snapshot, cancellationToken))
+        if (isFirstPass)
+            await pauses.BeginAsync(run, cancellationToken);
+        if (await UpdateRecordsAsync(run, cancellationToken))
             return new StepResult.Replan();
         run.IsFinalizing &= snapshot.FindEffect<ClusterEffect.Finalize>() is not null;
-        if (IsSuperseded(run, snapshot) && run.CanBeSuperseded)
+        if (IsSuperseded(run) && run.CanBeSuperseded)
             return new StepResult.Done(new Outcome.Superseded(0));
-        if (IsRepairComplete(run, snapshot))
+        if (IsRepairComplete(run))
             return run.Complete(snapshot.Observed);
 
         // A blocked rebalance counts as retried. After its annotation is removed, no further change is requested that
@@ -102,45 +101,40 @@ internal sealed class ClusterController(
                 isRetried: blocked.Code == TerminatingResources.Code
                     || change.Effects is [ClusterEffect.MovePartitions { Scaling: null }]
             );
-        var result = await ExecuteStepsAsync(run, snapshot, cancellationToken);
+        var result = await ExecuteStepsAsync(run, cancellationToken);
         if (
             !IsMoveLeft(snapshot)
             && result is ClusterStepResult.Continue or ClusterStepResult.Wait { IsIntentional: true }
         )
-            await pauses.ReleaseAsync(run, snapshot, cancellationToken);
+            await pauses.ReleaseAsync(run, cancellationToken);
         if (result is ClusterStepResult.Wait next)
             reporter.ReportPause(run.Request.Resource, next.Reason, next.Remedy);
         return result switch
         {
-            ClusterStepResult.Continue completed => run.Complete(completed.Snapshot.Observed),
+            ClusterStepResult.Continue => run.Complete(run.Observed),
             ClusterStepResult.Wait wait => ToRequeue(run, snapshot, wait),
             _ => new StepResult.Replan(),
         };
     }
 
     /// <summary>A scaling must not move data or remove brokers for a number that an autoscaler has replaced.</summary>
-    private static bool IsSuperseded(ClusterRun run, ClusterSnapshot snapshot) =>
-        UnmanagedResources.IsSuperseded(run.Desired, snapshot.Observed)
+    private static bool IsSuperseded(ClusterRun run) =>
+        UnmanagedResources.IsSuperseded(run.Desired, run.Observed)
         || (
-            snapshot.FindEffect<ClusterEffect.MovePartitions>() is { Scaling: not null }
-            && Autoscaling.IsSuperseded(run.Desired, snapshot.Observed)
+            run.FindEffect<ClusterEffect.MovePartitions>() is { Scaling: not null }
+            && Autoscaling.IsSuperseded(run.Desired, run.Observed)
         );
 
     /// <summary>If no record can be stored, only the steps of requests wait.</summary>
     /// <returns>Whether something was written.</returns>
-    private async Task<bool> UpdateRecordsAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    private async Task<bool> UpdateRecordsAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        var (key, observed) = (run.Resource.Key, snapshot.Observed);
         run.RecordFailure = null;
-        if (observed.Find(key) is not { IsTerminating: false } live || !ReadableClusters.Contains(live))
+        if (run.Live is not { IsTerminating: false } live || !ReadableClusters.Contains(live))
             return false;
         try
         {
-            return await operations.UpdateAsync(live, observed, cancellationToken);
+            return await operations.UpdateAsync(live, run.Observed, cancellationToken);
         }
         catch (KubernetesApiException rejection)
             when (rejection.IsRejection || (rejection.IsConflict && run.Conflicts >= MaxConflicts))
@@ -151,21 +145,20 @@ internal sealed class ClusterController(
     }
 
     /// <summary>A repair does not wait for other failed nodes, and does not fail for a blocked commit.</summary>
-    private static bool IsRepairComplete(ClusterRun run, ClusterSnapshot snapshot)
+    private static bool IsRepairComplete(ClusterRun run)
     {
-        if (snapshot.Change is { } change)
-            return change is { Blocked: not null, HasFixedId: false }
-                && (run.IsRepair || IsDrainComplete(run, snapshot));
+        if (run.Change is { } change)
+            return change is { Blocked: not null, HasFixedId: false } && (run.IsRepair || IsDrainComplete(run));
         if (!run.IsRepair)
             return false;
-        var unready = snapshot.Nodes.Roles.SelectMany(role => role.Unready).ToList();
+        var unready = run.Nodes.Roles.SelectMany(role => role.Unready).ToList();
         return unready.Count > 0 && !run.RepairedPods.Overlaps(unready);
     }
 
-    private static bool IsDrainComplete(ClusterRun run, ClusterSnapshot snapshot) =>
+    private static bool IsDrainComplete(ClusterRun run) =>
         run.Request.Deltas is [var only]
         && only.Path == ClusterRequest.Rebalance.Path
-        && ClusterRequest.Rebalance.PendingIn(snapshot.Observed.Find(run.Resource.Key), snapshot.Observed) is [];
+        && ClusterRequest.Rebalance.PendingIn(run.Live, run.Observed) is [];
 
     private static StepResult.Requeue ToRequeue(ClusterRun run, ClusterSnapshot snapshot, ClusterStepResult.Wait wait)
     {
@@ -178,20 +171,15 @@ internal sealed class ClusterController(
         return StepResult.Requeue.ForRollout(waitingFor, $"{PodFingerprint(snapshot.Nodes)} {wait.Progress}", deadline);
     }
 
-    private async Task<ClusterStepResult> ExecuteStepsAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    private async Task<ClusterStepResult> ExecuteStepsAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         ClusterStepResult? paused = null;
         run.RepairWaits.Clear();
         foreach (var step in steps.InOrder)
         {
-            switch (await step.ExecuteAsync(run, snapshot, cancellationToken))
+            switch (await step.ExecuteAsync(run, cancellationToken))
             {
-                case ClusterStepResult.Continue next:
-                    snapshot = next.Snapshot;
+                case ClusterStepResult.Continue:
                     break;
                 // Pausing restarts must not pause the later steps.
                 case ClusterStepResult.Wait { IsIntentional: true } wait:
@@ -209,7 +197,7 @@ internal sealed class ClusterController(
             ?? (
                 run.SideWaits.FirstOrDefault() is { } reason
                     ? new ClusterStepResult.Wait(reason)
-                    : new ClusterStepResult.Continue(snapshot)
+                    : new ClusterStepResult.Continue()
             );
     }
 

@@ -23,14 +23,13 @@ internal sealed class ClusterLossGuard(
 {
     /// <summary>Returns if the remaining change deletes no records, or if it is approved.</summary>
     /// <exception cref="KubernetesApiException">The change must wait for an approval.</exception>
-    public async Task RequireAsync(ClusterRun run, ClusterSnapshot snapshot, CancellationToken cancellationToken)
+    public async Task RequireAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (snapshot.Change is not { } change)
+        if (run.Change is not { } change)
             return;
-        var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
-        var needed = live?.Annotation(MetadataKeys.DesiredHash) is null
+        var needed = run.Live?.Annotation(MetadataKeys.DesiredHash) is null
             ? await FindReuseAsync(run, change, cancellationToken)
-            : ClusterLosses.Find(change, snapshot.Observed);
+            : ClusterLosses.Find(change, run.Observed);
         if (
             needed is not null
             && !run.IsApproved(needed.Result)

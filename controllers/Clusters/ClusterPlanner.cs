@@ -44,13 +44,10 @@ internal sealed class ClusterPlanner(ClusterReader observer, TrafficHistory traf
             : snapshot;
     }
 
-    /// <summary>Adds the configuration of the running brokers to the snapshot and plans again.</summary>
+    /// <summary>Adds the configuration of the running brokers to the run's observation and plans again.</summary>
     /// <exception cref="GitOpsKafka.Contracts.ServerApiException">The request to Kafka failed.</exception>
-    public async Task<ClusterSnapshot> WithSettingsAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    ) => CreateSnapshot(run, await observer.WithSettingsAsync(snapshot.Observed, run.Cluster.Key, cancellationToken));
+    public async Task<ClusterSnapshot> WithSettingsAsync(ClusterRun run, CancellationToken cancellationToken) =>
+        CreateSnapshot(run, await observer.WithSettingsAsync(run.Observed, run.Cluster.Key, cancellationToken));
 
     private static ClusterSnapshot CreateSnapshot(ClusterRun run, ObservedState observed)
     {

@@ -7,6 +7,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -24,8 +25,21 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     /// <summary>The maximum time without progress.</summary>
     public TimeSpan ProgressTimeout => DurationText.Parse(Cluster.Spec.Rolling.DeadlinePerNode);
 
-    /// <summary>The observation of the last step; null before the first step.</summary>
+    /// <summary>The newest observation; null before the first pass. A step may add to it for the later steps.</summary>
     public ClusterSnapshot? LastSnapshot { get; set; }
+
+    /// <summary>The observation from which the steps of this pass decide.</summary>
+    public ClusterSnapshot Snapshot => LastSnapshot ?? throw new InvalidOperationException("No pass has begun.");
+
+    /// <summary>The remaining change; null if the live state matches the desired state.</summary>
+    public Change? Change => Snapshot.Change;
+
+    public ClusterNodes Nodes => Snapshot.Nodes;
+
+    public ObservedState Observed => Snapshot.Observed;
+
+    /// <summary>The KafkaCluster as this pass has observed it; null if it does not exist.</summary>
+    public KubeObject? Live => Observed.Find(Desired.Manifest.Key);
 
     /// <summary>When the change began, which may be before this run. It is set in the first step.</summary>
     public DateTimeOffset ChangeStart { get; set; }
@@ -164,6 +178,10 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     /// outdated state.
     /// </summary>
     public override bool CanBeSuperseded => !IsRecreatingStatefulSet && !IsFinalizing;
+
+    /// <inheritdoc cref="ClusterSnapshot.FindEffect"/>
+    public T? FindEffect<T>()
+        where T : Effect => Snapshot.FindEffect<T>();
 
     /// <summary>
     /// Adopts the number of brokers of a plan that has postponed an autoscaler's scale-in, so that the steps treat the

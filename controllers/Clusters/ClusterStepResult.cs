@@ -6,8 +6,7 @@ internal abstract record ClusterStepResult
     private ClusterStepResult() { }
 
     /// <summary>The step has nothing to do, so the next step runs.</summary>
-    /// <param name="Snapshot">The snapshot, to which the step may have added observations.</param>
-    public sealed record Continue(ClusterSnapshot Snapshot) : ClusterStepResult;
+    public sealed record Continue : ClusterStepResult;
 
     /// <summary>The step changed something, so the cluster must be observed and planned again.</summary>
     public sealed record Replan : ClusterStepResult;

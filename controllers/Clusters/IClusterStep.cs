@@ -7,5 +7,5 @@ namespace GitOpsKafka.Controllers.Clusters;
 /// </summary>
 internal interface IClusterStep
 {
-    Task<ClusterStepResult> ExecuteAsync(ClusterRun run, ClusterSnapshot snapshot, CancellationToken cancellationToken);
+    Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken);
 }

@@ -7,14 +7,10 @@ namespace GitOpsKafka.Controllers.Clusters;
 /// </summary>
 internal sealed class PreflightStep(ObjectWriter writer, ClusterLossGuard losses) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        await writer.Preflight.CheckAsync(run, snapshot.Change?.Effects ?? [], cancellationToken);
-        await losses.RequireAsync(run, snapshot, cancellationToken);
-        return new ClusterStepResult.Continue(snapshot);
+        await writer.Preflight.CheckAsync(run, run.Change?.Effects ?? [], cancellationToken);
+        await losses.RequireAsync(run, cancellationToken);
+        return new ClusterStepResult.Continue();
     }
 }

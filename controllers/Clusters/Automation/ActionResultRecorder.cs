@@ -30,15 +30,12 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, WorkT
     /// <summary>Ends the actions that a change has taken, and those that it has failed to take.</summary>
     public void RecordOutcome(ClusterRun run, Outcome outcome)
     {
-        if (
-            run.LastSnapshot?.Observed.Find(run.Desired.Manifest.Key) is not { } live
-            || !ReadableClusters.Contains(live)
-        )
+        if (run.LastSnapshot is null || run.Live is not { } live || !ReadableClusters.Contains(live))
             return;
         var failure = (outcome as Outcome.Failed)?.Message;
         statuses.Update(live, status =>
         {
-            status = status.WithRecords(live, run.LastSnapshot.Observed);
+            status = status.WithRecords(live, run.Observed);
             var results = status.Results ?? [];
             // The failure of a commit says nothing about an action that its change has completed.
             var ended = results
@@ -46,7 +43,7 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, WorkT
                 .Select(result => End(result, run.IsRepair ? failure : null, outcome));
             var failed =
                 from type in ClusterRequest.All
-                from request in type.PendingIn(live, run.LastSnapshot.Observed)
+                from request in type.PendingIn(live, run.Observed)
                 where failure is not null && request.Action is not null
                 let result = AutomaticActionResult.Of(request.Action!, ActionOutcome.Failed)
                 where !results.Any(known => known.IsSameAction(result) && known.Outcome != ActionOutcome.Failed)

@@ -12,34 +12,25 @@ namespace GitOpsKafka.Controllers.Clusters.Certificates;
 /// </summary>
 internal sealed class CertificateCleanupStep(IKubernetesApi kubernetes) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (snapshot.FindEffect<ClusterEffect.RestartNodes>() is null)
+        if (run.FindEffect<ClusterEffect.RestartNodes>() is null)
         {
-            var cluster = ClusterLayout.AddTo(run.Cluster, snapshot.Observed);
+            var cluster = ClusterLayout.AddTo(run.Cluster, run.Observed);
             foreach (var group in ClusterCertificates.GroupsWithoutTls(cluster))
-                await DeleteAsync(run, snapshot, group, cancellationToken);
+                await DeleteAsync(run, group, cancellationToken);
         }
 
-        return new ClusterStepResult.Continue(snapshot);
+        return new ClusterStepResult.Continue();
     }
 
     /// <summary>Deletes the certificates of a StatefulSet, unless their Secret has other owners.</summary>
-    public async Task DeleteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        string statefulSet,
-        CancellationToken cancellationToken
-    )
+    public async Task DeleteAsync(ClusterRun run, string statefulSet, CancellationToken cancellationToken)
     {
         var name = CertificateSecrets.LeafSecretName(statefulSet);
         var key = new ObjectKey(ResourceType.Secrets, run.Desired.Key.Namespace, name);
         if (
-            snapshot.Observed.Find(run.Desired.Manifest.Key) is { } live
+            run.Live is { } live
             && await kubernetes.GetAsync(key, cancellationToken) is { } secret
             && OwnerReference.AllOf(secret).Count() == 1
             && secret.IsOwnedBy(live.Uid)

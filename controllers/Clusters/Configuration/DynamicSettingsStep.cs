@@ -26,11 +26,7 @@ internal sealed class DynamicSettingsStep(
     IEventPublisher publisher
 ) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         // Do not query at every step of a rolling restart. A broker that has just stopped may still be listed, and the
         // request would wait for it.
@@ -38,30 +34,30 @@ internal sealed class DynamicSettingsStep(
             !run.AffectsDynamicSettings
             || (
                 run.LastSentSettings is not null
-                && !snapshot.Nodes.IsSettled
-                && !await IsMinIsrUnblockedAsync(run, snapshot, cancellationToken)
+                && !run.Nodes.IsSettled
+                && !await IsMinIsrUnblockedAsync(run, cancellationToken)
             )
         )
-            return new ClusterStepResult.Continue(snapshot);
+            return new ClusterStepResult.Continue();
         try
         {
-            snapshot = await planner.WithSettingsAsync(run, snapshot, cancellationToken);
+            run.LastSnapshot = await planner.WithSettingsAsync(run, cancellationToken);
         }
         catch (ServerApiException exception) when (!exception.IsRejection)
         {
-            if (snapshot.Nodes.IsSettled)
+            if (run.Nodes.IsSettled)
                 return new ClusterStepResult.Wait($"Kafka to respond ({exception.Message})");
             run.LastSentSettings ??= "";
-            return new ClusterStepResult.Continue(snapshot);
+            return new ClusterStepResult.Continue();
         }
 
-        if (await SelectDueChangesAsync(run, snapshot, cancellationToken) is { Changes.IsEmpty: false } due)
-            return await SendAsync(run, snapshot, due, cancellationToken);
+        if (await SelectDueChangesAsync(run, cancellationToken) is { Changes.IsEmpty: false } due)
+            return await SendAsync(run, due, cancellationToken);
         run.AreSettingsApplied = run.MinIsrWaitReason is null;
-        if (run.AreSettingsApplied && snapshot.Observed.Find(run.Resource.Key) is { } live)
+        if (run.AreSettingsApplied && run.Live is { } live)
             await status.WriteRecordAsync(live, PendingSettings.Field, _ => null, cancellationToken);
         run.LastSentSettings ??= "";
-        return new ClusterStepResult.Continue(snapshot);
+        return new ClusterStepResult.Continue();
     }
 
     /// <summary>
@@ -69,15 +65,11 @@ internal sealed class DynamicSettingsStep(
     /// hours, or days if it is paused. Producers may be waiting for the new value, so it is applied as early as
     /// possible.
     /// </summary>
-    private async Task<bool> IsMinIsrUnblockedAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    private async Task<bool> IsMinIsrUnblockedAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         if (run.MinIsrWaitReason is null)
             return false;
-        var reason = await FindMinIsrWaitReasonAsync(run.Cluster, snapshot, cancellationToken);
+        var reason = await FindMinIsrWaitReasonAsync(run, cancellationToken);
         run.MinIsrWaitReason = reason ?? run.MinIsrWaitReason;
         return reason is null;
     }
@@ -87,15 +79,12 @@ internal sealed class DynamicSettingsStep(
     /// </summary>
     private async Task<ClusterEffect.Reconfigure?> SelectDueChangesAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         CancellationToken cancellationToken
     )
     {
-        var effect = SettingFiles.ForRunningBrokers(snapshot.FindEffect<ClusterEffect.Reconfigure>(), snapshot.Nodes);
+        var effect = SettingFiles.ForRunningBrokers(run.FindEffect<ClusterEffect.Reconfigure>(), run.Nodes);
         run.MinIsrWaitReason =
-            effect?.Changes.Any(IsMinIsr) == true
-                ? await FindMinIsrWaitReasonAsync(run.Cluster, snapshot, cancellationToken)
-                : null;
+            effect?.Changes.Any(IsMinIsr) == true ? await FindMinIsrWaitReasonAsync(run, cancellationToken) : null;
         return effect is null || run.MinIsrWaitReason is null
             ? effect
             : new ClusterEffect.Reconfigure(effect.Changes.RemoveAll(IsMinIsr));
@@ -110,19 +99,14 @@ internal sealed class DynamicSettingsStep(
     /// Source: KIP-966.
     /// </summary>
     /// <returns>The reason to wait; null if the value may change.</returns>
-    private async Task<string?> FindMinIsrWaitReasonAsync(
-        KafkaCluster cluster,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    private async Task<string?> FindMinIsrWaitReasonAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        var nodes = snapshot.Nodes;
-        var observedHealth = await observer.ObserveHealthAsync(cluster, snapshot.Observed, cancellationToken);
+        var observedHealth = await observer.ObserveHealthAsync(run.Cluster, run.Observed, cancellationToken);
         if (observedHealth is not Observed<KafkaHealthView>.Known known)
             return "Kafka to report which replicas are in "
                 + $"sync{(observedHealth is Observed<KafkaHealthView>.Unknown unknown ? $" ({unknown.Reason})" : "")}";
-        var serving = nodes
-            .Nodes.Where(node => node is { IsBroker: true, Pod.IsReady: true, Pod.IsTerminating: false })
+        var serving = run
+            .Nodes.Nodes.Where(node => node is { IsBroker: true, Pod.IsReady: true, Pod.IsTerminating: false })
             .Select(node => node.NodeId)
             .ToHashSet();
         return
@@ -150,7 +134,6 @@ internal sealed class DynamicSettingsStep(
     /// </summary>
     private async Task<ClusterStepResult> SendAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         ClusterEffect.Reconfigure effect,
         CancellationToken cancellationToken
     )
@@ -163,7 +146,7 @@ internal sealed class DynamicSettingsStep(
         }
 
         // The reconciler may not have seen a retention that someone has raised directly in Kafka.
-        await losses.RequireAsync(run, snapshot, cancellationToken);
+        await losses.RequireAsync(run, cancellationToken);
         run.DeletesRecordsSooner |= effect.Changes.Any(change =>
             CleanupWrites.DeletesSooner(change, run.Cluster, run.Request.Deltas)
         );
@@ -172,10 +155,7 @@ internal sealed class DynamicSettingsStep(
             await gate.RequireAsync(EffectClass.Irreversible, cancellationToken);
 
             // A broker may have stopped while the gate waited for the reconciler.
-            if (
-                effect.Changes.Any(IsMinIsr)
-                && await FindMinIsrWaitReasonAsync(run.Cluster, snapshot, cancellationToken) is not null
-            )
+            if (effect.Changes.Any(IsMinIsr) && await FindMinIsrWaitReasonAsync(run, cancellationToken) is not null)
                 return new ClusterStepResult.Replan();
         }
 
@@ -185,7 +165,7 @@ internal sealed class DynamicSettingsStep(
         }
         catch (ServerApiException exception) when (SettingReverter.IsRejection(exception))
         {
-            throw await reverter.RevertAsync(run, snapshot, effect, exception, cancellationToken);
+            throw await reverter.RevertAsync(run, run.Observed, effect, exception, cancellationToken);
         }
 
         run.LastSentSettings = description;
@@ -197,8 +177,7 @@ internal sealed class DynamicSettingsStep(
                     [new PlatformEvent.ChangeProgressed(run.Request.ChangeId, run.Request.Resource, description, 0, 1)],
                     CancellationToken.None
                 );
-            var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
-            await events.RecordAsync(live, "SettingsTold", description, isWarning: false, cancellationToken);
+            await events.RecordAsync(run.Live, "SettingsTold", description, isWarning: false, cancellationToken);
         }
 
         return new ClusterStepResult.Replan();

@@ -5,18 +5,12 @@ namespace GitOpsKafka.Controllers.Clusters.Configuration;
 /// <summary>Sets <c>spec.quotas</c>. It delays no later step, which may be what makes Kafka respond.</summary>
 internal sealed class QuotaStep(QuotaWriter writer) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (run.AreQuotasSet || !QuotaWriter.HasWork(run, snapshot.Change))
-            return new ClusterStepResult.Continue(snapshot);
+        if (run.AreQuotasSet || !QuotaWriter.HasWork(run, run.Change))
+            return new ClusterStepResult.Continue();
         var waitingFor =
-            snapshot.Nodes.Roles[^1].Ready == 0
-                ? "a broker to accept the quotas"
-                : await WriteAsync(run, snapshot, cancellationToken);
+            run.Nodes.Roles[^1].Ready == 0 ? "a broker to accept the quotas" : await WriteAsync(run, cancellationToken);
         if (waitingFor is null)
         {
             run.AreQuotasSet = true;
@@ -24,18 +18,14 @@ internal sealed class QuotaStep(QuotaWriter writer) : IClusterStep
         }
 
         run.RepairWaits.Add(waitingFor);
-        return new ClusterStepResult.Continue(snapshot);
+        return new ClusterStepResult.Continue();
     }
 
-    private async Task<string?> WriteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    private async Task<string?> WriteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         try
         {
-            return await writer.WriteAsync(run, snapshot.Observed, cancellationToken);
+            return await writer.WriteAsync(run, run.Observed, cancellationToken);
         }
         catch (ServerApiException rejection) when (rejection.IsRejection)
         {

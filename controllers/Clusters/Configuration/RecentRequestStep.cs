@@ -12,13 +12,9 @@ internal sealed class RecentRequestStep(WriteGate gate) : IClusterStep
 {
     private static readonly string[] ConfigPaths = ["spec.config", "spec.tieredStorage"];
 
-    public Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        var writes = snapshot.Change?.Effects.OfType<Effect.ApplyObject>() ?? [];
+        var writes = run.Change?.Effects.OfType<Effect.ApplyObject>() ?? [];
         if (
             run.MayLoseData
             && run.Request.Deltas.Any(delta =>
@@ -27,6 +23,6 @@ internal sealed class RecentRequestStep(WriteGate gate) : IClusterStep
             && writes.Any(write => write.Desired.Key.Type == ResourceType.ConfigMaps)
         )
             gate.RequireRecentRequest();
-        return Task.FromResult<ClusterStepResult>(new ClusterStepResult.Continue(snapshot));
+        return Task.FromResult<ClusterStepResult>(new ClusterStepResult.Continue());
     }
 }

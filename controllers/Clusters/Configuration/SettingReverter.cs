@@ -23,27 +23,26 @@ internal sealed class SettingReverter(IKubernetesApi kubernetes, StatusWriter st
         exception is { IsRejection: true, Code: InvalidConfig or InvalidRequest or PolicyViolation };
 
     /// <param name="run">The change that Kafka rejected.</param>
-    /// <param name="snapshot">Includes the configuration of the running brokers.</param>
+    /// <param name="observed">Includes the configuration of the running brokers.</param>
     /// <param name="effect">The rejected request.</param>
     /// <param name="rejection">Kafka's response.</param>
     /// <param name="cancellationToken">Canceled when the process stops.</param>
     /// <returns>The exception that fails the change, with the values, Kafka's reason and the remedy.</returns>
     public async Task<ServerApiException> RevertAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
+        ObservedState observed,
         ClusterEffect.Reconfigure effect,
         ServerApiException rejection,
         CancellationToken cancellationToken
     )
     {
-        var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
         var names = effect.Changes.Where(change => change.Broker is null).Select(change => change.Name).ToArray();
-        await RecordAsync(run, snapshot, SettingFiles.RejectedLines(run.Cluster, names), cancellationToken);
-        foreach (var configMap in SettingFiles.Reverted(run.Cluster, live?.Uid ?? "", names, snapshot.Observed))
+        await RecordAsync(run, SettingFiles.RejectedLines(run.Cluster, names), cancellationToken);
+        foreach (var configMap in SettingFiles.Reverted(run.Cluster, run.Live?.Uid ?? "", names, observed))
         {
             await kubernetes.ApplyAsync(configMap, ObjectWriter.Options, cancellationToken);
             var reverted = $"Reverted {string.Join(", ", names)} in ConfigMap {configMap.Key.Name}";
-            await events.RecordAsync(live, "ConfigurationReverted", reverted, isWarning: true, cancellationToken);
+            await events.RecordAsync(run.Live, "ConfigurationReverted", reverted, isWarning: true, cancellationToken);
         }
 
         var message =
@@ -54,17 +53,12 @@ internal sealed class SettingReverter(IKubernetesApi kubernetes, StatusWriter st
     }
 
     /// <summary>Removes the record of an earlier rejection, after Kafka has accepted a configuration.</summary>
-    public Task ClearAsync(ClusterRun run, ClusterSnapshot snapshot, CancellationToken cancellationToken) =>
-        RecordAsync(run, snapshot, [], cancellationToken);
+    public Task ClearAsync(ClusterRun run, CancellationToken cancellationToken) =>
+        RecordAsync(run, [], cancellationToken);
 
-    private async Task RecordAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        string[] lines,
-        CancellationToken cancellationToken
-    )
+    private async Task RecordAsync(ClusterRun run, string[] lines, CancellationToken cancellationToken)
     {
-        if (snapshot.Observed.Find(run.Resource.Key) is { } live)
+        if (run.Live is { } live)
             await status.WriteRecordAsync(live, SettingFiles.RejectedField, _ => lines, cancellationToken);
     }
 }

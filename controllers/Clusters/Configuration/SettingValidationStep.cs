@@ -37,51 +37,46 @@ internal sealed class SettingValidationStep(
     /// </summary>
     private readonly ConcurrentDictionary<ResourceKey, ValidationWait> _waits = new();
 
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (run.IsValidationDone || !IsNeeded(run, snapshot))
-            return new ClusterStepResult.Continue(snapshot);
+        if (run.IsValidationDone || !IsNeeded(run))
+            return new ClusterStepResult.Continue();
         // A cluster without a ready broker is new or down. Either way, its ConfigMaps must not wait for Kafka.
-        if (!snapshot.Nodes.Nodes.Any(node => node is { IsBroker: true, Pod: { IsReady: true, IsTerminating: false } }))
+        if (!run.Nodes.Nodes.Any(node => node is { IsBroker: true, Pod: { IsReady: true, IsTerminating: false } }))
         {
-            FailIfRejectedEarlier(run, snapshot);
-            return new ClusterStepResult.Continue(snapshot);
+            FailIfRejectedEarlier(run);
+            return new ClusterStepResult.Continue();
         }
 
-        var described = snapshot;
+        var described = run.Snapshot;
         ClusterEffect.Reconfigure? effect = null;
         try
         {
-            described = await planner.WithSettingsAsync(run, snapshot, cancellationToken);
-            effect = SettingFiles.ForRunningBrokers(described.FindEffect<ClusterEffect.Reconfigure>(), snapshot.Nodes);
+            described = await planner.WithSettingsAsync(run, cancellationToken);
+            effect = SettingFiles.ForRunningBrokers(described.FindEffect<ClusterEffect.Reconfigure>(), run.Nodes);
             var changes = (effect?.Changes ?? [])
                 .Where(change => change.Broker is null)
                 .ToDictionary(change => change.Name, change => change.Next, StringComparer.Ordinal);
             if (changes.Count > 0)
                 await kafka.For(run.Cluster.Key).ValidateBrokerConfigAsync(changes, cancellationToken);
-            await reverter.ClearAsync(run, snapshot, cancellationToken);
+            await reverter.ClearAsync(run, cancellationToken);
         }
         catch (ServerApiException exception) when (effect is not null && SettingReverter.IsRejection(exception))
         {
-            throw await reverter.RevertAsync(run, described, effect, exception, cancellationToken);
+            throw await reverter.RevertAsync(run, described.Observed, effect, exception, cancellationToken);
         }
         catch (ServerApiException exception)
         {
             if (RecordFailure(run) < Timeout)
                 return new ClusterStepResult.Wait($"Kafka to validate the configuration ({exception.Message})");
-            FailIfRejectedEarlier(run, snapshot);
+            FailIfRejectedEarlier(run);
             var message = $"Applying the configuration without validation by Kafka ({exception.Message})";
-            var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
-            await events.RecordAsync(live, "ValidationSkipped", message, isWarning: true, cancellationToken);
+            await events.RecordAsync(run.Live, "ValidationSkipped", message, isWarning: true, cancellationToken);
         }
 
         _waits.TryRemove(run.Cluster.Key, out _);
         run.IsValidationDone = true;
-        return new ClusterStepResult.Continue(snapshot);
+        return new ClusterStepResult.Continue();
     }
 
     /// <summary>Returns for how long the validation of this manifest has been failing.</summary>
@@ -102,9 +97,9 @@ internal sealed class SettingValidationStep(
         return time.GetElapsedTime(since, now);
     }
 
-    private static void FailIfRejectedEarlier(ClusterRun run, ClusterSnapshot snapshot)
+    private static void FailIfRejectedEarlier(ClusterRun run)
     {
-        var lines = SettingFiles.RejectedEarlier(run.Cluster, snapshot.Observed);
+        var lines = SettingFiles.RejectedEarlier(run.Cluster, run.Observed);
         if (lines.Length == 0)
             return;
         var message =
@@ -113,9 +108,8 @@ internal sealed class SettingValidationStep(
         throw new ServerApiException(isRejection: true, message);
     }
 
-    private static bool IsNeeded(ClusterRun run, ClusterSnapshot snapshot) =>
-        snapshot.Change?.Effects.Any(IsConfigMapWrite) == true
-        && SettingFiles.HaveDynamicChanges(run.Cluster, snapshot.Observed);
+    private static bool IsNeeded(ClusterRun run) =>
+        run.Change?.Effects.Any(IsConfigMapWrite) == true && SettingFiles.HaveDynamicChanges(run.Cluster, run.Observed);
 
     private static bool IsConfigMapWrite(Effect effect) =>
         effect is Effect.ApplyObject apply && apply.Desired.Key.Type == ResourceType.ConfigMaps;

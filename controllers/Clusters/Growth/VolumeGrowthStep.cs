@@ -30,37 +30,32 @@ internal sealed class VolumeGrowthStep(
     OutcomeReporter reporter
 ) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (snapshot.FindEffect<ClusterEffect.GrowVolumes>() is null)
-            return new ClusterStepResult.Continue(snapshot);
+        if (run.FindEffect<ClusterEffect.GrowVolumes>() is null)
+            return new ClusterStepResult.Continue();
 
         if (run.RecordFailure is not null)
             run.RepairWaits.Add(run.RecordWait);
-        foreach (var operation in operations.Find(run, snapshot, ClusterRequest.Grow))
+        foreach (var operation in operations.Find(run, ClusterRequest.Grow))
         {
-            if (await AdvanceAsync(run, snapshot, operation, cancellationToken) is not { } wait)
+            if (await AdvanceAsync(run, operation, cancellationToken) is not { } wait)
                 return new ClusterStepResult.Replan();
             run.RepairWaits.Add(wait);
         }
 
-        return new ClusterStepResult.Continue(snapshot);
+        return new ClusterStepResult.Continue();
     }
 
     /// <returns>What the request waits for, or null after a write.</returns>
     private async Task<string?> AdvanceAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         RequestOperation operation,
         CancellationToken cancellationToken
     )
     {
-        var live = snapshot.Observed.Find(run.Resource.Key)!;
-        var effect = GrowthRequest.EffectOf(operation.Request, live, snapshot.Observed);
+        var live = run.Live!;
+        var effect = GrowthRequest.EffectOf(operation.Request, live, run.Observed);
         if (effect.Sizes.IsEmpty)
         {
             await operation.RejectAsync("the spec allows none of these PVCs to grow", cancellationToken);
@@ -70,7 +65,7 @@ internal sealed class VolumeGrowthStep(
         await operation.StartAsync(cancellationToken);
         var denial = EffectGate.Decide(EffectClass.Reversible, await pods.ReadFactsAsync(run, cancellationToken));
         var (waits, hasWritten) = (new List<string>(), false);
-        foreach (var volume in GrowingVolume.Of(ReadableClusters.Read(live), snapshot.Observed))
+        foreach (var volume in GrowingVolume.Of(ReadableClusters.Read(live), run.Observed))
         {
             if (!effect.Sizes.TryGetValue(volume.Name, out var size))
                 continue;
@@ -78,8 +73,8 @@ internal sealed class VolumeGrowthStep(
             {
                 { Pvc: null } => $"PVC {volume.Name} to be bound",
                 _ when volume.Requested < size => denial?.WaitingFor
-                    ?? await ResizeAsync(live, volume, size, cancellationToken),
-                _ => await RecoverAsync(run, snapshot, volume, cancellationToken),
+                    ?? await ResizeAsync(run, volume, size, cancellationToken),
+                _ => await RecoverAsync(run, volume, cancellationToken),
             };
             hasWritten |= wait is null && volume.Requested < size;
             if (wait is not null)
@@ -100,7 +95,7 @@ internal sealed class VolumeGrowthStep(
 
     /// <returns>What the volume waits for, such as a larger quota, or null.</returns>
     private async Task<string?> ResizeAsync(
-        KubeObject live,
+        ClusterRun run,
         GrowingVolume volume,
         Quantity size,
         CancellationToken cancellationToken
@@ -108,7 +103,7 @@ internal sealed class VolumeGrowthStep(
     {
         var pvc = volume.Pvc!;
         var patch = VolumeClaims.ToResizePatch(pvc, size).ToNode();
-        if (disks.Find(live.Uid, volume.Node.Name, volume.LogDir)?.IsOffline == true)
+        if (disks.Find(run.Live!.Uid, volume.Node.Name, volume.LogDir)?.IsOffline == true)
             patch["metadata"]!["annotations"] = new JsonObject { [GrowingVolume.GrownOfflineAnnotation] = "true" };
         try
         {
@@ -128,14 +123,9 @@ internal sealed class VolumeGrowthStep(
 
     /// <summary>A new pod skips the back-off of a crash loop, and its mount completes a pending resize.</summary>
     /// <returns>What the restart waits for, or null.</returns>
-    private async Task<string?> RecoverAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        GrowingVolume volume,
-        CancellationToken cancellationToken
-    )
+    private async Task<string?> RecoverAsync(ClusterRun run, GrowingVolume volume, CancellationToken cancellationToken)
     {
-        var (live, node) = (snapshot.Observed.Find(run.Desired.Manifest.Key)!, volume.Node);
+        var (live, node) = (run.Live!, volume.Node);
         var mayBeOffline =
             node is { IsUp: true, IsBroker: true, Pod.RestartFor: null } && !run.RepairedPods.Contains(node.Name);
         var trend = disks.Find(live.Uid, node.Name, volume.LogDir);
@@ -159,11 +149,11 @@ internal sealed class VolumeGrowthStep(
                 OnDeleted = pod => run.RecordOnce(new Effect.DeleteObject(key, pod.Uid)),
             };
             // The request stays open, because the pod would otherwise keep causing new ones with its last message.
-            if (await pods.DeleteAsync(run, snapshot, deletion, cancellationToken) is { } obstacle)
+            if (await pods.DeleteAsync(run, deletion, cancellationToken) is { } obstacle)
                 return obstacle;
         }
         else
-            await restarts.RequestAsync(snapshot.Observed.Find(key)!, GrowthRequest.RestartReason, cancellationToken);
+            await restarts.RequestAsync(run.Observed.Find(key)!, GrowthRequest.RestartReason, cancellationToken);
         run.RepairedPods.Add(node.Name);
         return null;
     }

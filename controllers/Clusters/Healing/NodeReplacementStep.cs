@@ -33,24 +33,18 @@ internal sealed class NodeReplacementStep(
     TimeProvider time
 ) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (snapshot.Observed.Find(run.Desired.Manifest.Key) is not { } live)
-            return new ClusterStepResult.Continue(snapshot);
-        if (snapshot.FindEffect<ClusterEffect.ReplaceNode>() is not { } effect)
-            return new ClusterStepResult.Continue(snapshot);
-        if (operations.Find(run, snapshot, effect.Request).FirstOrDefault() is not { } operation)
+        if (run.Live is not { } live || run.FindEffect<ClusterEffect.ReplaceNode>() is not { } effect)
+            return new ClusterStepResult.Continue();
+        if (operations.Find(run, effect.Request).FirstOrDefault() is not { } operation)
         {
             run.RepairWaits.Add(run.RecordWait);
-            return new ClusterStepResult.Continue(snapshot);
+            return new ClusterStepResult.Continue();
         }
 
         var node = NodeObjects
-            .Of(ReadableClusters.Read(live), snapshot.Observed)
+            .Of(ReadableClusters.Read(live), run.Observed)
             .FirstOrDefault(node => node.Id == effect.NodeId);
         if (
             node is not null
@@ -59,31 +53,27 @@ internal sealed class NodeReplacementStep(
         )
         {
             return await observer.FindMachineObstacleAsync(node, cancellationToken) is { } obstacle
-                ? Postpone(run, snapshot, node, obstacle)
-                : await DeleteAsync(run, snapshot, operation, node, begun, cancellationToken);
+                ? Postpone(run, node, obstacle)
+                : await DeleteAsync(run, operation, node, begun, cancellationToken);
         }
 
         if (node is not null)
-            return await BeginAsync(run, snapshot, operation, node, cancellationToken);
+            return await BeginAsync(run, operation, node, cancellationToken);
         await operation.RejectAsync($"the cluster has no node {effect.NodeId}", cancellationToken);
         return new ClusterStepResult.Replan();
     }
 
     private async Task<ClusterStepResult> BeginAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         RequestOperation operation,
         NodeObjects node,
         CancellationToken cancellationToken
     )
     {
-        var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
-        var health = await reader.ObserveHealthAsync(ReadableClusters.Read(live), snapshot.Observed, cancellationToken);
+        var live = run.Live!;
+        var health = await reader.ObserveHealthAsync(ReadableClusters.Read(live), run.Observed, cancellationToken);
         var isAutomatic = operation.Request.Action is not null;
-        if (
-            operation.IsStopped
-            || (isAutomatic && !await IsStillNeededAsync(live, snapshot.Observed, node, health, cancellationToken))
-        )
+        if (operation.IsStopped || (isAutomatic && !await IsStillNeededAsync(run, node, health, cancellationToken)))
         {
             await operation.WithdrawAsync(cancellationToken);
             return new ClusterStepResult.Replan();
@@ -93,60 +83,55 @@ internal sealed class NodeReplacementStep(
         string[] held = isAutomatic ? [node.Name] : [];
         var facts = await pods.ReadFactsAsync(run, cancellationToken);
         var obstacle = EffectGate.Decide(EffectClass.Reversible, facts, held)?.WaitingFor
-            ?? NodeShutdown.Replacing(node, live, snapshot.Observed).FindObstacle(node.Name, health)
-            ?? await FindUnmanagedPvcAsync(live, node, snapshot.Observed, cancellationToken)
+            ?? NodeShutdown.Replacing(node, live, run.Observed).FindObstacle(node.Name, health)
+            ?? await FindUnmanagedPvcAsync(run, node, cancellationToken)
             ?? await volumes.PrepareAsync(run, node, cancellationToken)
             ?? await throttle.SetAsync(run, node.Id, cancellationToken);
         if (obstacle is not null)
-            return Postpone(run, snapshot, node, obstacle);
+            return Postpone(run, node, obstacle);
 
         var replacement = NodeReplacement.Of(node);
         await operation.CommitAsync(replacement, cancellationToken);
-        await reporter.ReportProgressAsync(run.Request, live, EffectOf(snapshot).Describe(), 0, 1, cancellationToken);
-        return await DeleteAsync(run, snapshot, operation, node, replacement, cancellationToken);
+        await reporter.ReportProgressAsync(run.Request, live, EffectOf(run).Describe(), 0, 1, cancellationToken);
+        return await DeleteAsync(run, operation, node, replacement, cancellationToken);
     }
 
     /// <summary>The node would return with any of its <see cref="RestoredClaims"/>, which are never deleted.</summary>
     /// <returns>What the replacement must wait for, or null.</returns>
     private async Task<string?> FindUnmanagedPvcAsync(
-        KubeObject live,
+        ClusterRun run,
         NodeObjects node,
-        ObservedState observed,
         CancellationToken cancellationToken
     )
     {
+        var cluster = run.Desired.Key;
         var claims =
-            from statefulSet in observed.InNamespace(ResourceType.StatefulSets, live.Key.Namespace)
+            from statefulSet in run.Observed.InNamespace(ResourceType.StatefulSets, cluster.Namespace)
             from key in StatefulSetMembers.AddedBy(statefulSet, live: null)
-            where key.Type == ResourceType.PersistentVolumeClaims && observed.Find(key) is null
+            where key.Type == ResourceType.PersistentVolumeClaims && run.Observed.Find(key) is null
             where key.Name.EndsWith($"-{node.Name}", StringComparison.Ordinal)
             select key;
         return await volumes.ReadPvcsAsync([.. claims], cancellationToken) is [var pvc, ..]
-            ? $"PVC {pvc.Key.Name} to have the label {MetadataKeys.Cluster}={live.Key.Name}, which allows its deletion"
+            ? $"PVC {pvc.Key.Name} to have the label {MetadataKeys.Cluster}={cluster.Name}, which allows its deletion"
             : null;
     }
 
     /// <summary>Lets the later steps run, because they may remove the obstacle.</summary>
-    private static ClusterStepResult.Continue Postpone(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        NodeObjects node,
-        string obstacle
-    )
+    private static ClusterStepResult.Continue Postpone(ClusterRun run, NodeObjects node, string obstacle)
     {
         run.RepairWaits.Add($"{obstacle}, before {node.Name} is replaced");
-        return new ClusterStepResult.Continue(snapshot);
+        return new ClusterStepResult.Continue();
     }
 
     /// <summary>An automatic request can be old, so self-healing must still come to the same decision.</summary>
     private async Task<bool> IsStillNeededAsync(
-        KubeObject live,
-        ObservedState observed,
+        ClusterRun run,
         NodeObjects node,
         Observed<KafkaHealthView> health,
         CancellationToken cancellationToken
     )
     {
+        var (live, observed) = (run.Live!, run.Observed);
         var failures = await observer.ObserveAsync(live, observed, health, cancellationToken);
         return ReadableClusters.Read(live).Spec.SelfHealing is { Mode: AutomationMode.Apply }
             && failures.FirstOrDefault(failure => failure.Node.Id == node.Id) is { Loss: not null } lost
@@ -156,15 +141,13 @@ internal sealed class NodeReplacementStep(
     /// <summary>Deletes the PVCs before the pod, because a new pod would otherwise use them again.</summary>
     private async Task<ClusterStepResult> DeleteAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         RequestOperation operation,
         NodeObjects node,
         NodeReplacement record,
         CancellationToken cancellationToken
     )
     {
-        var observed = snapshot.Observed;
-        var live = observed.Find(run.Desired.Manifest.Key)!;
+        var (live, observed) = (run.Live!, run.Observed);
         var wait = new ClusterStepResult.Wait($"the old pod and the old PVCs of {node.Name} to be deleted");
         if (record.MustDeletePod(node))
         {
@@ -176,12 +159,8 @@ internal sealed class NodeReplacementStep(
                 BeforeAsync = DeletePvcsAsync,
             };
             // The later steps must not run with a snapshot from before the deletion of the PVCs.
-            if (
-                await pods.DeleteAsync(run, snapshot, deletion, cancellationToken)
-                is { } obstacle
-                    and not PodGate.NewCheck
-            )
-                return Postpone(run, snapshot, node, obstacle);
+            if (await pods.DeleteAsync(run, deletion, cancellationToken) is { } obstacle and not PodGate.NewCheck)
+                return Postpone(run, node, obstacle);
             return wait;
         }
 
@@ -195,7 +174,7 @@ internal sealed class NodeReplacementStep(
                 return new ClusterStepResult.Replan();
             }
 
-            run.RecordOnce(EffectOf(snapshot));
+            run.RecordOnce(EffectOf(run));
             await operation.CompleteAsync(cancellationToken);
             return new ClusterStepResult.Replan();
         }
@@ -214,6 +193,5 @@ internal sealed class NodeReplacementStep(
         }
     }
 
-    private static ClusterEffect.ReplaceNode EffectOf(ClusterSnapshot snapshot) =>
-        snapshot.FindEffect<ClusterEffect.ReplaceNode>()!;
+    private static ClusterEffect.ReplaceNode EffectOf(ClusterRun run) => run.FindEffect<ClusterEffect.ReplaceNode>()!;
 }

@@ -20,34 +20,28 @@ internal sealed class RemountStep(
     OutcomeReporter reporter
 ) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (snapshot.Observed.Find(run.Desired.Manifest.Key) is not { } live)
-            return new ClusterStepResult.Continue(snapshot);
-        if (snapshot.FindEffect<ClusterEffect.RemountVolumes>() is not { } effect)
-            return new ClusterStepResult.Continue(snapshot);
-        if (operations.Find(run, snapshot, effect.Request).FirstOrDefault() is not { } operation)
+        if (run.Live is not { } live || run.FindEffect<ClusterEffect.RemountVolumes>() is not { } effect)
+            return new ClusterStepResult.Continue();
+        if (operations.Find(run, effect.Request).FirstOrDefault() is not { } operation)
         {
             run.RepairWaits.Add(run.RecordWait);
-            return new ClusterStepResult.Continue(snapshot);
+            return new ClusterStepResult.Continue();
         }
 
         var key = new ObjectKey(ResourceType.Pods, live.Key.Namespace, effect.Pod);
-        if (snapshot.Observed.Find(key) is not { IsTerminating: false } pod || pod.Uid != effect.PodUid)
+        if (run.Observed.Find(key) is not { IsTerminating: false } pod || pod.Uid != effect.PodUid)
         {
             run.RecordOnce(effect);
             await operation.CompleteAsync(cancellationToken);
         }
-        else if (await FindDueNodeAsync(live, snapshot.Observed, effect, cancellationToken) is { } node)
+        else if (await FindDueNodeAsync(live, run.Observed, effect, cancellationToken) is { } node)
         {
             var deletion = new PodDeletion(EffectClass.Reversible, [node.Pod!])
             {
                 // A node that still runs may not start again with its failed volume.
-                Shutdown = node.IsUp ? NodeShutdown.Replacing(node, live, snapshot.Observed) : null,
+                Shutdown = node.IsUp ? NodeShutdown.Replacing(node, live, run.Observed) : null,
                 BeforeAsync = async () =>
                 {
                     await operation.StartAsync(cancellationToken);
@@ -62,10 +56,10 @@ internal sealed class RemountStep(
                         );
                 },
             };
-            if (await pods.DeleteAsync(run, snapshot, deletion, cancellationToken) is { } obstacle)
+            if (await pods.DeleteAsync(run, deletion, cancellationToken) is { } obstacle)
             {
                 run.RepairWaits.Add($"{obstacle}, before {node.Name} restarts");
-                return new ClusterStepResult.Continue(snapshot);
+                return new ClusterStepResult.Continue();
             }
         }
         else

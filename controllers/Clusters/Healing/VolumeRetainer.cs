@@ -22,16 +22,15 @@ internal sealed class VolumeRetainer(IKubernetesApi kubernetes, FailureObserver 
     public async Task<string?> PrepareRestartsAsync(
         ClusterRun run,
         IReadOnlyCollection<string> pods,
-        ObservedState observed,
         CancellationToken cancellationToken
     )
     {
-        if (observed.Find(run.Desired.Manifest.Key) is not { } live || !ReadableClusters.Contains(live))
+        if (run.Live is not { } live || !ReadableClusters.Contains(live))
             return null;
-        var nodes = NodeObjects.Of(ReadableClusters.Read(live), observed);
+        var nodes = NodeObjects.Of(ReadableClusters.Read(live), run.Observed);
         foreach (var node in nodes.Where(node => pods.Contains(node.Name)))
         {
-            if (await FindUnobservedLossAsync(run, node.Name, observed, cancellationToken) is { } unlabeled)
+            if (await FindUnobservedLossAsync(run, node.Name, cancellationToken) is { } unlabeled)
                 return unlabeled;
             if (node.HoldsDeletedPvc && await PrepareAsync(run, node, cancellationToken) is { } obstacle)
                 return $"{obstacle}, before {node.Name} restarts and loses its deleted PVC";
@@ -47,17 +46,16 @@ internal sealed class VolumeRetainer(IKubernetesApi kubernetes, FailureObserver 
     private async Task<string?> FindUnobservedLossAsync(
         ClusterRun run,
         string podName,
-        ObservedState observed,
         CancellationToken cancellationToken
     )
     {
         var cluster = run.Desired.Key;
-        var pod = observed.Find(new ObjectKey(ResourceType.Pods, cluster.Namespace, podName));
+        var pod = run.Observed.Find(new ObjectKey(ResourceType.Pods, cluster.Namespace, podName));
         if (pod is not { IsTerminating: false } || pod.At("spec", "nodeName") is null)
             return null;
         var claims = StatefulSetMembers
             .ClaimsOf(pod)
-            .Where(key => key.Name.EndsWith($"-{podName}", StringComparison.Ordinal) && observed.Find(key) is null);
+            .Where(key => key.Name.EndsWith($"-{podName}", StringComparison.Ordinal) && run.Observed.Find(key) is null);
         var deleted = (await ReadPvcsAsync([.. claims], cancellationToken)).Find(pvc => pvc.IsTerminating);
         return deleted is null
             ? null

@@ -5,28 +5,20 @@ namespace GitOpsKafka.Controllers.Clusters.Listeners;
 /// <summary>Delays restarts and the moves to new brokers until clients can reach every broker.</summary>
 internal sealed class AddressStep : IClusterStep
 {
-    public Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    ) =>
+    public Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken) =>
         Task.FromResult<ClusterStepResult>(
-            FindWait(run, snapshot) is { } reason
-                ? new ClusterStepResult.Wait(reason)
-                : new ClusterStepResult.Continue(snapshot)
+            FindWait(run) is { } reason ? new ClusterStepResult.Wait(reason) : new ClusterStepResult.Continue()
         );
 
-    private static string? FindWait(ClusterRun run, ClusterSnapshot snapshot)
+    private static string? FindWait(ClusterRun run)
     {
-        var restarts = snapshot.FindEffect<ClusterEffect.RestartNodes>()?.Pods ?? [];
-        var isScaling = snapshot.FindEffect<ClusterEffect.MovePartitions>() is { Scaling: not null };
+        var restarts = run.FindEffect<ClusterEffect.RestartNodes>()?.Pods ?? [];
+        var isScaling = run.FindEffect<ClusterEffect.MovePartitions>() is { Scaling: not null };
 
         // The restart of a node that is down may repair it, and comes before all others.
-        var repairs = snapshot.Nodes.Nodes.Any(node =>
-            node.Pod.IsDownOrNeverStarted && restarts.Contains(node.Pod.Name)
-        );
+        var repairs = run.Nodes.Nodes.Any(node => node.Pod.IsDownOrNeverStarted && restarts.Contains(node.Pod.Name));
         return (restarts.IsEmpty && !isScaling) || repairs
             ? null
-            : UnusableAddresses.Find(run.Cluster, snapshot.Nodes, isScaling, snapshot.Observed);
+            : UnusableAddresses.Find(run.Cluster, run.Nodes, isScaling, run.Observed);
     }
 }

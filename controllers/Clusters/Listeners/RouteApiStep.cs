@@ -9,16 +9,12 @@ namespace GitOpsKafka.Controllers.Clusters.Listeners;
 /// <summary>Delays all writes of a change until the API of its new routes is available.</summary>
 internal sealed class RouteApiStep(IKubernetesApi kubernetes) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         var key = run.Desired.Manifest.Key;
 
         // A new resource is created first, because its status reports the wait.
-        var effects = snapshot.Observed.Find(key) is null ? [] : snapshot.Change?.Effects ?? [];
+        var effects = run.Live is null ? [] : run.Change?.Effects ?? [];
         var created = effects
             .OfType<Effect.ApplyObject>()
             .Where(write => !write.Exists)
@@ -44,6 +40,6 @@ internal sealed class RouteApiStep(IKubernetesApi kubernetes) : IClusterStep
             }
         }
 
-        return new ClusterStepResult.Continue(snapshot);
+        return new ClusterStepResult.Continue();
     }
 }

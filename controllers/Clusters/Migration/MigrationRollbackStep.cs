@@ -26,38 +26,28 @@ internal sealed class MigrationRollbackStep(
 {
     private const string Role = "controller";
 
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         // Once the controllers are being deleted, the rollback completes even if Git asks for the migration again.
         if (
-            snapshot.FindEffect<ClusterEffect.Migrate>() is not { Record: var record } effect
+            run.FindEffect<ClusterEffect.Migrate>() is not { Record: var record } effect
             || !(effect.IsRollback || record.Phase == RemovingControllers)
         )
-            return new ClusterStepResult.Continue(snapshot);
+            return new ClusterStepResult.Continue();
         try
         {
             return record.Phase switch
             {
-                not RemovingControllers when IsForced(run) => await BeginRemovalAsync(
-                    run,
-                    snapshot,
-                    record,
-                    cancellationToken
-                ),
+                not RemovingControllers when IsForced(run) => await BeginRemovalAsync(run, record, cancellationToken),
                 MigratingBrokers or DualWrite => await writer.EnterAsync(
                     run,
-                    snapshot,
                     record,
                     RevertingBrokers,
                     cancellationToken
                 ),
-                RevertingBrokers when !AreBrokersReverted(snapshot) => new ClusterStepResult.Continue(snapshot),
-                RemovingControllers => await RemoveControllersAsync(run, snapshot, record, cancellationToken),
-                _ => await BeginRemovalAsync(run, snapshot, record, cancellationToken),
+                RevertingBrokers when !AreBrokersReverted(run) => new ClusterStepResult.Continue(),
+                RemovingControllers => await RemoveControllersAsync(run, record, cancellationToken),
+                _ => await BeginRemovalAsync(run, record, cancellationToken),
             };
         }
         catch (ServerApiException failure)
@@ -68,17 +58,16 @@ internal sealed class MigrationRollbackStep(
 
     private static bool IsForced(ClusterRun run) => run.IsApproved(MigrationPlanning.ForcedRollback);
 
-    private static bool AreBrokersReverted(ClusterSnapshot snapshot) =>
-        snapshot.Nodes.Roles[^1].IsSettled && snapshot.FindEffect<ClusterEffect.RestartNodes>() is null;
+    private static bool AreBrokersReverted(ClusterRun run) =>
+        run.Nodes.Roles[^1].IsSettled && run.FindEffect<ClusterEffect.RestartNodes>() is null;
 
     private async Task<ClusterStepResult> BeginRemovalAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         MigrationRecord record,
         CancellationToken cancellationToken
     )
     {
-        var quorum = await reader.ObserveControllersAsync(run.Cluster, snapshot.Observed, cancellationToken);
+        var quorum = await reader.ObserveControllersAsync(run.Cluster, run.Observed, cancellationToken);
         // The brokers can elect a controller only if ZooKeeper is available, so it must respond even to a forced
         // rollback.
         var zooKeeper = await kafka
@@ -88,7 +77,7 @@ internal sealed class MigrationRollbackStep(
             IsForced(run)
             || MigrationReadiness.RollbackWaitReason(run.Cluster, record, zooKeeper, quorum) is not { } reason
         )
-            return await writer.EnterAsync(run, snapshot, record, RemovingControllers, cancellationToken);
+            return await writer.EnterAsync(run, record, RemovingControllers, cancellationToken);
         return new ClusterStepResult.Wait(
             $"{reason}; the annotation {Approval.LineFor(MigrationPlanning.ForcedRollback)} skips this check, "
                 + "and can lose data"
@@ -101,17 +90,16 @@ internal sealed class MigrationRollbackStep(
     /// </summary>
     private async Task<ClusterStepResult> RemoveControllersAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         MigrationRecord record,
         CancellationToken cancellationToken
     )
     {
-        if (!IsForced(run) && await writer.CheckRemovalAsync(run, snapshot, Role, cancellationToken) is { } held)
+        if (!IsForced(run) && await writer.CheckRemovalAsync(run, Role, cancellationToken) is { } held)
             return held;
         var wait = new ClusterStepResult.Wait("the controllers to terminate");
-        var pods = LiveMigration.ObjectsOf(run.Cluster, ResourceType.Pods, Role, snapshot.Observed).Count();
+        var pods = LiveMigration.ObjectsOf(run.Cluster, ResourceType.Pods, Role, run.Observed).Count();
         if (
-            await writer.DeleteAsync(run, snapshot, ResourceType.StatefulSets, Role, cancellationToken)
+            await writer.DeleteAsync(run, ResourceType.StatefulSets, Role, cancellationToken)
             || pods > record.Controllers / 2
         )
             return wait;
@@ -120,7 +108,7 @@ internal sealed class MigrationRollbackStep(
         var zooKeeper = await admin.DescribeZooKeeperAsync(address, cancellationToken);
         if (zooKeeper is { HasKRaftController: true } or { HasMigrationState: true })
         {
-            if (await StopKRaftBrokersAsync(run, snapshot, zooKeeper, cancellationToken) is { } stopping)
+            if (await StopKRaftBrokersAsync(run, zooKeeper, cancellationToken) is { } stopping)
                 return stopping;
             await admin.ReleaseZooKeeperAsync(address, cancellationToken);
             run.CompletedSteps.Add("let the brokers elect a controller in ZooKeeper");
@@ -129,9 +117,9 @@ internal sealed class MigrationRollbackStep(
         if (pods > 0)
             return wait;
         // A later migration must not find this metadata log, so the reclaim policy does not apply.
-        return await writer.DeleteAsync(run, snapshot, ResourceType.PersistentVolumeClaims, Role, cancellationToken)
+        return await writer.DeleteAsync(run, ResourceType.PersistentVolumeClaims, Role, cancellationToken)
             ? new ClusterStepResult.Wait("the PVCs of the controllers to be deleted")
-            : await writer.EnterAsync(run, snapshot, record, Reverted, cancellationToken);
+            : await writer.EnterAsync(run, record, Reverted, cancellationToken);
     }
 
     /// <summary>
@@ -141,13 +129,12 @@ internal sealed class MigrationRollbackStep(
     /// <returns>Null if no such broker runs.</returns>
     private async Task<ClusterStepResult.Wait?> StopKRaftBrokersAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         ZooKeeperView zooKeeper,
         CancellationToken cancellationToken
     )
     {
-        var outdated = snapshot.FindEffect<ClusterEffect.RestartNodes>()?.Pods ?? [];
-        var pods = snapshot
+        var outdated = run.FindEffect<ClusterEffect.RestartNodes>()?.Pods ?? [];
+        var pods = run
             .Nodes.Nodes.Where(node => node.IsBroker && !zooKeeper.Brokers.Contains(node.NodeId))
             .Where(node => node.Pod.IsTerminating ? !node.Pod.IsMachineLost : outdated.Contains(node.Pod.Name))
             .Select(node => node.Pod)
@@ -155,7 +142,7 @@ internal sealed class MigrationRollbackStep(
 
         var wait = new ClusterStepResult.Wait("the brokers in KRaft mode to terminate");
         // Until then, the StatefulSet controller would recreate a pod in KRaft mode.
-        if (!snapshot.Nodes.Roles[^1].IsObserved)
+        if (!run.Nodes.Roles[^1].IsObserved)
             return wait;
         if (pods.Count == 0)
             return null;
@@ -170,7 +157,7 @@ internal sealed class MigrationRollbackStep(
                     )
                 ),
         };
-        return await gate.DeleteAsync(run, snapshot, deletion, cancellationToken) is { } obstacle
+        return await gate.DeleteAsync(run, deletion, cancellationToken) is { } obstacle
             ? new ClusterStepResult.Wait(obstacle)
             : wait;
     }

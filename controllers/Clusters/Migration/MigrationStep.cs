@@ -25,19 +25,15 @@ internal sealed class MigrationStep(
     TimeProvider time
 ) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (snapshot.FindEffect<ClusterEffect.Migrate>() is not { IsRollback: false, Record: var record })
-            return new ClusterStepResult.Continue(snapshot);
+        if (run.FindEffect<ClusterEffect.Migrate>() is not { IsRollback: false, Record: var record })
+            return new ClusterStepResult.Continue();
         // A paused rolling restart lets the later steps run.
-        if (!snapshot.Nodes.IsSettled || snapshot.Change!.Effects.Any(IsUnfinishedWork))
+        if (!run.Nodes.IsSettled || run.Change!.Effects.Any(IsUnfinishedWork))
             return new ClusterStepResult.Wait($"the nodes to complete the migration phase {record.Phase}");
         if (record.Phase == RemovingZooKeeper)
-            return await RemoveEnsembleAsync(run, snapshot, record, cancellationToken);
+            return await RemoveEnsembleAsync(run, record, cancellationToken);
 
         // A rollback of this migration would skip its checks, although none of them has failed yet.
         if (record.Phase == Preparing && run.IsApproved(MigrationPlanning.ForcedRollback))
@@ -50,7 +46,7 @@ internal sealed class MigrationStep(
             return ClusterStepResult.Wait.ForSoak(soak, "spec.upgrade.migrationSoak");
         try
         {
-            return await AdvanceAsync(run, snapshot, record, cancellationToken);
+            return await AdvanceAsync(run, record, cancellationToken);
         }
         catch (ServerApiException failure)
         {
@@ -67,13 +63,12 @@ internal sealed class MigrationStep(
 
     private async Task<ClusterStepResult> AdvanceAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         MigrationRecord record,
         CancellationToken cancellationToken
     )
     {
         var (cluster, admin) = (run.Cluster, kafka.For(run.Cluster.Key));
-        var health = (await reader.QueryHealthAsync(cluster, snapshot.Observed, cancellationToken)).WithoutCanary();
+        var health = (await reader.QueryHealthAsync(cluster, run.Observed, cancellationToken)).WithoutCanary();
         if (FinalizeReadiness.WaitReason(health.Partitions) is { } partitions)
             return new ClusterStepResult.Wait(partitions) { Progress = partitions };
         if (health.Quorum is Observed<QuorumView>.Unknown unknown)
@@ -94,7 +89,7 @@ internal sealed class MigrationStep(
         // Git may have reverted the migration since this change was requested.
         if (record.Phase == DualWrite)
             await gate.RequireAsync(EffectClass.Irreversible, cancellationToken);
-        return await writer.EnterAsync(run, snapshot, record, NextOf(record.Phase), cancellationToken);
+        return await writer.EnterAsync(run, record, NextOf(record.Phase), cancellationToken);
     }
 
     private static MigrationPhase NextOf(MigrationPhase phase) =>
@@ -111,15 +106,14 @@ internal sealed class MigrationStep(
 
     private async Task<ClusterStepResult> RemoveEnsembleAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         MigrationRecord record,
         CancellationToken cancellationToken
     )
     {
-        if (await writer.CheckRemovalAsync(run, snapshot, "zookeeper", cancellationToken) is { } held)
+        if (await writer.CheckRemovalAsync(run, "zookeeper", cancellationToken) is { } held)
             return held;
-        return await writer.DeleteAsync(run, snapshot, ResourceType.StatefulSets, "zookeeper", cancellationToken)
+        return await writer.DeleteAsync(run, ResourceType.StatefulSets, "zookeeper", cancellationToken)
             ? new ClusterStepResult.Wait("the StatefulSet of the ZooKeeper servers to be deleted")
-            : await writer.EnterAsync(run, snapshot, record, Completed, cancellationToken);
+            : await writer.EnterAsync(run, record, Completed, cancellationToken);
     }
 }

@@ -12,22 +12,18 @@ internal sealed class MigrationWriter(ObjectWriter writer, PodGate pods, Outcome
     /// <summary>Reports the phase before it begins, so that a crash leaves none out of the audit log.</summary>
     public async Task<ClusterStepResult> EnterAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         MigrationRecord current,
         MigrationPhase phase,
         CancellationToken cancellationToken
     )
     {
-        var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
+        var live = run.Live!;
         var now = DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
         var next = current with { Phase = phase, Step = current.Step + 1, Since = now };
         var step = $"enter the migration phase {phase}";
-        var (done, total) = run.Restarts.EndPhase(snapshot);
+        var (done, total) = run.Restarts.EndPhase(run.Snapshot);
         await reporter.ReportProgressAsync(run.Request, live, step, done, total, cancellationToken);
-        await writer.WriteAsync(
-            MigrationPlanning.ToWrite(run.Cluster, next, live, snapshot.Observed),
-            cancellationToken
-        );
+        await writer.WriteAsync(MigrationPlanning.ToWrite(run.Cluster, next, live, run.Observed), cancellationToken);
         run.CompletedSteps.Add(step);
         return new ClusterStepResult.Replan();
     }
@@ -35,13 +31,12 @@ internal sealed class MigrationWriter(ObjectWriter writer, PodGate pods, Outcome
     /// <inheritdoc cref="PodGate.CheckRemovalAsync"/>
     public Task<ClusterStepResult.Wait?> CheckRemovalAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         string role,
         CancellationToken cancellationToken
     ) =>
         pods.CheckRemovalAsync(
             run,
-            from pod in LiveMigration.ObjectsOf(run.Cluster, ResourceType.Pods, role, snapshot.Observed)
+            from pod in LiveMigration.ObjectsOf(run.Cluster, ResourceType.Pods, role, run.Observed)
             where !pod.IsTerminating
             select pod.Key.Name,
             cancellationToken
@@ -51,13 +46,12 @@ internal sealed class MigrationWriter(ObjectWriter writer, PodGate pods, Outcome
     /// <returns>Whether any such object still existed.</returns>
     public async Task<bool> DeleteAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         ResourceType type,
         string role,
         CancellationToken cancellationToken
     )
     {
-        var objects = LiveMigration.ObjectsOf(run.Cluster, type, role, snapshot.Observed).ToList();
+        var objects = LiveMigration.ObjectsOf(run.Cluster, type, role, run.Observed).ToList();
         foreach (var live in objects.Where(live => !live.IsTerminating))
         {
             var deletion = new Effect.DeleteObject(live.Key, live.Uid);

@@ -5,7 +5,6 @@ using GitOpsKafka.Controllers.Sla;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Sla;
 
@@ -27,11 +26,11 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
     /// Finds when the change began. If the run resumes an interrupted attempt, the probes since then count for its
     /// outcome.
     /// </summary>
-    public async Task BeginAsync(ClusterRun run, ObservedState observed, CancellationToken cancellationToken)
+    public async Task BeginAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        var live = observed.Find(run.Resource.Key);
+        var live = run.Live;
         var now = time.GetUtcNow();
-        var earlierStart = live is null ? null : ChangeStart.Of(live, observed, run.Request);
+        var earlierStart = live is null ? null : ChangeStart.Of(live, run.Observed, run.Request);
         run.ChangeStart = earlierStart ?? now;
         run.Restarts.OfResumedChange = earlierStart is null ? 0 : run.Request.Restarts;
         if (live is null || earlierStart is not { } start || run.Cluster.Canary() is null)
@@ -48,35 +47,32 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
     /// <summary>
     /// Ends a pause that no longer delays anything, because no step is left or a user delays the steps.
     /// </summary>
-    public async Task ReleaseAsync(ClusterRun run, ClusterSnapshot snapshot, CancellationToken cancellationToken)
+    public async Task ReleaseAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (run.Pausing.Step is not { } step || snapshot.Observed.Find(run.Desired.Manifest.Key) is not { } live)
-            return;
-        await ResumeAsync(run, live, step, "the error budget no longer delays a step", cancellationToken);
+        if (run.Pausing.Step is { } step && run.Live is not null)
+            await ResumeAsync(run, step, "the error budget no longer delays a step", cancellationToken);
     }
 
-    public Pause? FindSuspension(ClusterRun run, ClusterSnapshot snapshot) =>
-        RunFacts.FindSuspension(run, snapshot.Observed.Find(run.Desired.Manifest.Key), caches);
+    public Pause? FindSuspension(ClusterRun run) => RunFacts.FindSuspension(run, run.Live, caches);
 
     /// <summary>Decides whether the next step may be taken.</summary>
     /// <returns>The wait; null if the step may be taken now.</returns>
     public async Task<ClusterStepResult.Wait?> CheckAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         PausableStep step,
         CancellationToken cancellationToken
     )
     {
-        if (FindSuspension(run, snapshot) is { } suspension)
+        if (FindSuspension(run) is { } suspension)
         {
-            await ReleaseAsync(run, snapshot, cancellationToken);
+            await ReleaseAsync(run, cancellationToken);
             return new ClusterStepResult.Wait(suspension.WaitingFor) { IsPaused = true, Remedy = suspension.Message };
         }
 
         if (
             run.Cluster.Objectives() is not { Pause: { } policy } objectives
             || !objectives.Indicators.Any()
-            || snapshot.Observed.Find(run.Desired.Manifest.Key) is not { } live
+            || run.Live is not { } live
         )
             return null;
         var probes = await store.LoadAsync(live, cancellationToken);
@@ -87,7 +83,7 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
         var resumeReason = burn is null ? "the burn rate is below its limit" : await TryRepairAsync(run, step, burn);
         if (resumeReason is not null)
         {
-            await ResumeAsync(run, live, step, resumeReason, cancellationToken);
+            await ResumeAsync(run, step, resumeReason, cancellationToken);
             return null;
         }
 
@@ -99,7 +95,7 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
             run.Impact.BeginPause(pause);
             // A worker that takes over must see the probes that caused the pause.
             probes.IsSaveRequested = true;
-            await ReportAsync(run, live, step, $"pause the {step.Work}: {burn.Describe()}", pause, cancellationToken);
+            await ReportAsync(run, step, $"pause the {step.Work}: {burn.Describe()}", pause, cancellationToken);
         }
 
         // A changing number of bad probes ends the backoff of the wait, so the change resumes without a delay.
@@ -108,7 +104,6 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
 
     private async Task ResumeAsync(
         ClusterRun run,
-        KubeObject live,
         PausableStep step,
         string reason,
         CancellationToken cancellationToken
@@ -117,8 +112,8 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
         run.Pausing.Step = null;
         if (run.Impact.EndPause(time.GetUtcNow()) is not { } ended)
             return;
-        (await store.LoadAsync(live, cancellationToken)).IsPaused = false;
-        await ReportAsync(run, live, step, $"resume the {step.Work}: {reason}", ended, cancellationToken);
+        (await store.LoadAsync(run.Live!, cancellationToken)).IsPaused = false;
+        await ReportAsync(run, step, $"resume the {step.Work}: {reason}", ended, cancellationToken);
     }
 
     private ExcessiveBurn? FindBurn(
@@ -179,7 +174,6 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
 
     private Task ReportAsync(
         ClusterRun run,
-        KubeObject live,
         PausableStep step,
         string text,
         PauseData pause,
@@ -197,6 +191,6 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
         {
             Pause = pause,
         };
-        return reporter.ReportProgressAsync(request, live, [progress], progress.Describe(), cancellationToken);
+        return reporter.ReportProgressAsync(request, run.Live, [progress], progress.Describe(), cancellationToken);
     }
 }

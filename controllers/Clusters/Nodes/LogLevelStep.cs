@@ -12,20 +12,16 @@ namespace GitOpsKafka.Controllers.Clusters.Nodes;
 internal sealed class LogLevelStep(IKafkaAdminProvider kafka, LogLevelObserver observer, LogLevelRecorder recorder)
     : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        var change = snapshot.Change;
+        var change = run.Change;
         var waits = run.RepairWaits.Count;
         if (!run.AreLogLevelsCompared && run.Requests<SetLogLevels>())
         {
             try
             {
-                var view = await observer.PreviewAsync(run.Cluster.Key, snapshot.Observed, cancellationToken);
-                change = run.Plan(snapshot.Observed.WithView(run.Cluster.Key, view));
+                var view = await observer.PreviewAsync(run.Cluster.Key, run.Observed, cancellationToken);
+                change = run.Plan(run.Observed.WithView(run.Cluster.Key, view));
             }
             catch (ServerApiException failure)
             {
@@ -35,25 +31,20 @@ internal sealed class LogLevelStep(IKafkaAdminProvider kafka, LogLevelObserver o
 
         var effects = (change?.Effects ?? []).OfType<SetLogLevels>().ToList();
         foreach (var effect in effects)
-            await ApplyAsync(run, effect, snapshot.Observed, cancellationToken);
+            await ApplyAsync(run, effect, cancellationToken);
         if (run.RepairWaits.Count > waits)
-            return new ClusterStepResult.Continue(snapshot);
+            return new ClusterStepResult.Continue();
         run.AreLogLevelsCompared = true;
         if (effects.Count == 0)
-            return new ClusterStepResult.Continue(snapshot);
+            return new ClusterStepResult.Continue();
         return run.DetectRevertedWrites(effects) is { } reverted
             ? new ClusterStepResult.Wait(reverted)
             : new ClusterStepResult.Replan();
     }
 
-    private async Task ApplyAsync(
-        ClusterRun run,
-        SetLogLevels effect,
-        ObservedState observed,
-        CancellationToken cancellationToken
-    )
+    private async Task ApplyAsync(ClusterRun run, SetLogLevels effect, CancellationToken cancellationToken)
     {
-        var nodes = NodeLogLevels.Of(run.Cluster, observed).ToDictionary(node => node.Desired.Pod.Key);
+        var nodes = NodeLogLevels.Of(run.Cluster, run.Observed).ToDictionary(node => node.Desired.Pod.Key);
         var done = new List<PodLogLevels>();
         foreach (var pod in effect.Pods.Where(pod => pod.IsDue || run.MayRevert(effect)))
         {
@@ -65,7 +56,7 @@ internal sealed class LogLevelStep(IKafkaAdminProvider kafka, LogLevelObserver o
             }
             catch (ServerApiException failure)
             {
-                await recorder.ReportAsync(observed.Find(run.Resource.Key), failure, cancellationToken);
+                await recorder.ReportAsync(run.Live, failure, cancellationToken);
                 run.RepairWaits.Add($"{pod.Pod.Key.Name} to accept its log levels ({failure.Message})");
             }
         }

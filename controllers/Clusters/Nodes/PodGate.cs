@@ -44,24 +44,16 @@ internal sealed class PodGate(
             : throw new DeletionDeniedException($"{pod.Key}", $"it is a node of {cluster.Key}");
 
     /// <returns>Null if all pods were deleted; otherwise a phrase that follows "waiting for".</returns>
-    public async Task<string?> DeleteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        PodDeletion deletion,
-        CancellationToken cancellationToken
-    )
+    public async Task<string?> DeleteAsync(ClusterRun run, PodDeletion deletion, CancellationToken cancellationToken)
     {
         var (effect, pods) = deletion;
         var decidedAt = deletion.DecidedAt;
-        var state = RollingRestartState.Of(run.Cluster, snapshot.Nodes, snapshot.Observed, time.GetUtcNow());
+        var state = RollingRestartState.Of(run.Cluster, run.Nodes, run.Observed, time.GetUtcNow());
         state = state with { Shutdown = deletion.Shutdown ?? state.Shutdown, Health = deletion.Health };
         if (Decide() is RollingRestartAction.QueryHealth)
         {
-            var cluster = ReadableClusters.Read(snapshot.Observed.Find(run.Desired.Manifest.Key)!);
-            state = state with
-            {
-                Health = await reader.ObserveHealthAsync(cluster, snapshot.Observed, cancellationToken),
-            };
+            var cluster = ReadableClusters.Read(run.Live!);
+            state = state with { Health = await reader.ObserveHealthAsync(cluster, run.Observed, cancellationToken) };
             decidedAt = time.GetTimestamp();
         }
 
@@ -79,7 +71,7 @@ internal sealed class PodGate(
         }
 
         var names = pods.Select(pod => pod.Name).ToList();
-        if (await volumes.PrepareRestartsAsync(run, names, snapshot.Observed, cancellationToken) is { } unprepared)
+        if (await volumes.PrepareRestartsAsync(run, names, cancellationToken) is { } unprepared)
             return unprepared;
         await deletion.BeforeAsync();
         foreach (var pod in pods)

@@ -53,13 +53,10 @@ internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStor
     }
 
     /// <summary>Returns the operations of a type that a step may advance, oldest first.</summary>
-    public IEnumerable<RequestOperation> Find(ClusterRun run, ClusterSnapshot snapshot, ClusterRequest type)
-    {
-        var live = snapshot.Observed.Find(run.Resource.Key);
-        return from request in type.PendingIn(live, snapshot.Observed)
-            where request.Record is { } record && (run.RecordFailure is null || record.IsRunning)
-            select Track(request, live!);
-    }
+    public IEnumerable<RequestOperation> Find(ClusterRun run, ClusterRequest type) =>
+        from request in type.PendingIn(run.Live, run.Observed)
+        where request.Record is { } record && (run.RecordFailure is null || record.IsRunning)
+        select Track(request, run.Live!);
 
     /// <param name="request">It must have a record.</param>
     public RequestOperation Track(PendingRequest request, KubeObject live) =>

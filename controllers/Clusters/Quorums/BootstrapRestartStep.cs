@@ -11,21 +11,17 @@ namespace GitOpsKafka.Controllers.Clusters.Quorums;
 /// </summary>
 internal sealed class BootstrapRestartStep(RestartRequester restarts) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (snapshot.FindEffect<ClusterEffect.RestartNodes>() is not { } effect)
-            return new ClusterStepResult.Continue(snapshot);
+        if (run.FindEffect<ClusterEffect.RestartNodes>() is not { } effect)
+            return new ClusterStepResult.Continue();
         var unmarked = effect
             .Pods.Where(name => effect.ReasonsByPod[name].Contains(QuorumBootstrap.RestartReason))
-            .Select(name => snapshot.Observed.Find(new ObjectKey(ResourceType.Pods, run.Cluster.Key.Namespace, name))!)
+            .Select(name => run.Observed.Find(new ObjectKey(ResourceType.Pods, run.Cluster.Key.Namespace, name))!)
             .Where(pod => !pod.IsTerminating && pod.Annotation(NodeAnnotations.RestartReason) is null)
             .ToList();
         foreach (var pod in unmarked)
             await restarts.RequestAsync(pod, QuorumBootstrap.RestartReason, cancellationToken);
-        return unmarked.Count == 0 ? new ClusterStepResult.Continue(snapshot) : new ClusterStepResult.Replan();
+        return unmarked.Count == 0 ? new ClusterStepResult.Continue() : new ClusterStepResult.Replan();
     }
 }

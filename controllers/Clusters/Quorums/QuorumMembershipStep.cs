@@ -26,21 +26,14 @@ internal sealed class QuorumMembershipStep(
     /// <summary>After this time, no earlier request to add a voter is still on its way.</summary>
     private static readonly TimeSpan SettleDelay = TimeSpan.FromMinutes(1);
 
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (
-            snapshot.Change?.Effects.Any(effect => QuorumGrowth.MustDefer(effect, run.Cluster, snapshot.Observed))
-            == true
-        )
+        if (run.Change?.Effects.Any(effect => QuorumGrowth.MustDefer(effect, run.Cluster, run.Observed)) == true)
             return new ClusterStepResult.Wait(QuorumGrowth.WaitReason);
-        var cluster = ClusterLayout.AddTo(run.Cluster, snapshot.Observed);
+        var cluster = ClusterLayout.AddTo(run.Cluster, run.Observed);
         var isHeld =
-            snapshot.Change?.Effects.Any(effect =>
-                VoterChange.MustDefer(effect, cluster, snapshot.Observed, run.AreExtraVotersRemoved)
+            run.Change?.Effects.Any(effect =>
+                VoterChange.MustDefer(effect, cluster, run.Observed, run.AreExtraVotersRemoved)
                 || (
                     !run.AreExtraVotersRemoved
                     && (
@@ -49,24 +42,24 @@ internal sealed class QuorumMembershipStep(
                     )
                 )
             ) == true;
-        if (!isHeld && snapshot.FindEffect<ClusterEffect.ChangeVoters>() is null)
-            return new ClusterStepResult.Continue(snapshot);
+        if (!isHeld && run.FindEffect<ClusterEffect.ChangeVoters>() is null)
+            return new ClusterStepResult.Continue();
         // This also runs between restarts. The other controllers cannot restart safely until a controller that lost its
         // volume is a voter again.
-        var result = await TryReconcileAsync(run, snapshot, isHeld, cancellationToken);
+        var result = await TryReconcileAsync(run, isHeld, cancellationToken);
         // While nodes are starting or must restart, let the rolling restart report what the change is waiting for.
         return
             result is ClusterStepResult.Wait
             && !isHeld
-            && (snapshot.FindEffect<ClusterEffect.RestartNodes>() is not null || !snapshot.Nodes.IsSettled)
-            ? new ClusterStepResult.Continue(snapshot)
+            && (run.FindEffect<ClusterEffect.RestartNodes>() is not null || !run.Nodes.IsSettled)
+            ? new ClusterStepResult.Continue()
             : result;
     }
 
     /// <summary>Combined nodes keep their votes until every broker has restarted with the addresses of the controllers.</summary>
-    private static bool MustKeepVotes(ClusterSnapshot snapshot) =>
-        snapshot.FindEffect<ClusterEffect.SplitNodes>() is { IsRollback: false }
-        && (snapshot.FindEffect<ClusterEffect.RestartNodes>() is not null || !snapshot.Nodes.IsSettled);
+    private static bool MustKeepVotes(ClusterRun run) =>
+        run.FindEffect<ClusterEffect.SplitNodes>() is { IsRollback: false }
+        && (run.FindEffect<ClusterEffect.RestartNodes>() is not null || !run.Nodes.IsSettled);
 
     /// <summary>
     /// Converts any Kafka error to a wait, including a rejection. The next pass observes whether the voter was already
@@ -74,14 +67,13 @@ internal sealed class QuorumMembershipStep(
     /// </summary>
     private async Task<ClusterStepResult> TryReconcileAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         bool isHeld,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            return await ReconcileAsync(run, snapshot, isHeld, cancellationToken);
+            return await ReconcileAsync(run, isHeld, cancellationToken);
         }
         catch (ServerApiException exception)
         {
@@ -91,17 +83,16 @@ internal sealed class QuorumMembershipStep(
 
     private async Task<ClusterStepResult> ReconcileAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         bool isHeld,
         CancellationToken cancellationToken
     )
     {
-        var observed = snapshot.Observed;
-        var live = observed.Find(run.Desired.Manifest.Key)!;
+        var observed = run.Observed;
+        var live = run.Live!;
         var quorum = await kafka.For(run.Cluster.Key).DescribeQuorumAsync(cancellationToken);
         metadataCache.Set(live.Uid, quorum);
         var cluster = ClusterLayout.AddTo(run.Cluster, observed);
-        var decision = MustKeepVotes(snapshot)
+        var decision = MustKeepVotes(run)
             ? VoterDecision.NextRepair(cluster, quorum)
             : VoterDecision.Next(cluster, quorum);
         if (NodeSplit.IsPointOfNoReturn(decision, cluster, quorum))
@@ -112,7 +103,7 @@ internal sealed class QuorumMembershipStep(
             decision = VoterDecision.Next(cluster, quorum);
         }
 
-        if (decision is VoterAction.Done && MustKeepVotes(snapshot))
+        if (decision is VoterAction.Done && MustKeepVotes(run))
             return new ClusterStepResult.Wait("the brokers to restart with the addresses of the controllers");
         run.VotersDoneAt = decision is VoterAction.Done ? run.VotersDoneAt ?? time.GetTimestamp() : null;
         if (await voterWriter.WriteAsync(run.Cluster, live, observed, decision, cancellationToken) is { } description)

@@ -17,15 +17,11 @@ internal sealed class SplitRollbackStep(
 {
     private const string Role = "controller";
 
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (snapshot.FindEffect<ClusterEffect.SplitNodes>() is not { IsRollback: true } || !run.AreExtraVotersRemoved)
-            return new ClusterStepResult.Continue(snapshot);
-        if (await writer.CheckRemovalAsync(run, snapshot, Role, cancellationToken) is { } held)
+        if (run.FindEffect<ClusterEffect.SplitNodes>() is not { IsRollback: true } || !run.AreExtraVotersRemoved)
+            return new ClusterStepResult.Continue();
+        if (await writer.CheckRemovalAsync(run, Role, cancellationToken) is { } held)
             return held;
 
         // The StatefulSet comes last, because only it shows that the PVCs belong to the split. It would recreate those of
@@ -41,13 +37,13 @@ internal sealed class SplitRollbackStep(
 
         if (Find(ResourceType.Pods).Any())
             return new ClusterStepResult.Wait("the controllers to terminate");
-        if (await writer.DeleteAsync(run, snapshot, ResourceType.PersistentVolumeClaims, Role, cancellationToken))
+        if (await writer.DeleteAsync(run, ResourceType.PersistentVolumeClaims, Role, cancellationToken))
             return new ClusterStepResult.Wait("the PVCs of the controllers to be deleted");
-        await certificates.DeleteAsync(run, snapshot, $"{run.Cluster.Key.Name}-controllers", cancellationToken);
-        await writer.DeleteAsync(run, snapshot, ResourceType.StatefulSets, Role, cancellationToken);
+        await certificates.DeleteAsync(run, $"{run.Cluster.Key.Name}-controllers", cancellationToken);
+        await writer.DeleteAsync(run, ResourceType.StatefulSets, Role, cancellationToken);
         return new ClusterStepResult.Wait("the controllers to be deleted");
 
         IEnumerable<KubeObject> Find(ResourceType type) =>
-            LiveMigration.ObjectsOf(run.Cluster, type, Role, snapshot.Observed);
+            LiveMigration.ObjectsOf(run.Cluster, type, Role, run.Observed);
     }
 }

@@ -18,38 +18,32 @@ namespace GitOpsKafka.Controllers.Clusters.Replication;
 internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFactsCache facts, MoveReporter reporter)
     : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        var isPlanned = snapshot.FindEffect<ClusterEffect.ReplicateInternalTopics>() is not null;
+        var isPlanned = run.FindEffect<ClusterEffect.ReplicateInternalTopics>() is not null;
         // The status may not list a new topic yet.
         var isEdited =
             run is { AreInternalTopicsMet: false, Request.Operation: ChangeOperation.Update }
             && (InternalTopics.AreEditedBy(run.Request.Deltas) || run.Request.Deltas.Any(MayAddBrokers));
         if (!isPlanned && !isEdited)
-            return new ClusterStepResult.Continue(snapshot);
-        if (snapshot.Nodes.Roles.Any(role => role.Ready < role.Desired))
-            return isPlanned
-                ? WaitAside(run, snapshot, "all nodes to be ready")
-                : new ClusterStepResult.Continue(snapshot);
+            return new ClusterStepResult.Continue();
+        if (run.Nodes.Roles.Any(role => role.Ready < role.Desired))
+            return isPlanned ? WaitAside(run, "all nodes to be ready") : new ClusterStepResult.Continue();
 
         try
         {
-            if (await AdvanceAsync(run, snapshot, cancellationToken) is { } result)
+            if (await AdvanceAsync(run, cancellationToken) is { } result)
                 return result;
         }
         catch (ServerApiException failure)
         {
-            return WaitAside(run, snapshot, $"Kafka to replicate its internal topics ({failure.Message})");
+            return WaitAside(run, $"Kafka to replicate its internal topics ({failure.Message})");
         }
 
         run.AreInternalTopicsMet = true;
         return isPlanned
-            ? WaitAside(run, snapshot, "all replicas of the internal topics to be in sync")
-            : new ClusterStepResult.Continue(snapshot);
+            ? WaitAside(run, "all replicas of the internal topics to be in sync")
+            : new ClusterStepResult.Continue();
     }
 
     /// <summary>The replication of the internal topics follows the number of brokers, up to three.</summary>
@@ -57,26 +51,22 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
         (delta.Path == "spec.brokers.replicas" && delta.Before?.GetInt32() is not >= 3)
         || delta.Path.StartsWith("spec.brokerPools", StringComparison.Ordinal);
 
-    private static ClusterStepResult.Continue WaitAside(ClusterRun run, ClusterSnapshot snapshot, string reason)
+    private static ClusterStepResult.Continue WaitAside(ClusterRun run, string reason)
     {
         run.RepairWaits.Add(reason);
-        return new ClusterStepResult.Continue(snapshot);
+        return new ClusterStepResult.Continue();
     }
 
     /// <returns>Null if there is nothing to write.</returns>
-    private async Task<ClusterStepResult?> AdvanceAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    private async Task<ClusterStepResult?> AdvanceAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        var (admin, live) = (kafka.For(run.Cluster.Key), snapshot.Observed.Find(run.Resource.Key)!);
+        var (admin, live) = (kafka.For(run.Cluster.Key), run.Live!);
         var clusterId = (await admin.DescribeClusterAsync(cancellationToken)).ClusterId;
         if (clusterId != live.Status.ClusterId)
-            return WaitAside(run, snapshot, $"status.clusterId to match the cluster that responds ({clusterId})");
+            return WaitAside(run, $"status.clusterId to match the cluster that responds ({clusterId})");
         var topics = await admin.DescribeTopicsAsync(InternalTopics.Names, cancellationToken);
         facts.Set(live, topics);
-        var planned = snapshot.FindEffect<ClusterEffect.ReplicateInternalTopics>()?.Goals ?? [];
+        var planned = run.FindEffect<ClusterEffect.ReplicateInternalTopics>()?.Goals ?? [];
         foreach (var goal in InternalTopics.GoalsOf(run.Cluster))
         {
             if (topics.GetValueOrDefault(goal.Topic) is not { Partitions.IsEmpty: false } topic)
@@ -90,8 +80,8 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
             {
                 // Nothing can be copied, and a new minimum would clear the eligible leaders (KIP-966).
                 return topic.Partitions.FirstOrDefault(partition => partition.Leader is null) is { } offline
-                    ? WaitAside(run, snapshot, $"{topic.Name}-{offline.Id} to have a leader")
-                    : await CopyAsync(run, snapshot, goal, status, cancellationToken);
+                    ? WaitAside(run, $"{topic.Name}-{offline.Id} to have a leader")
+                    : await CopyAsync(run, goal, status, cancellationToken);
             }
 
             if (goal.LacksMinIsr(status) && InternalTopics.IsSettled(topic))
@@ -106,7 +96,6 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
 
     private async Task<ClusterStepResult> CopyAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         InternalTopicGoal goal,
         InternalTopicStatus status,
         CancellationToken cancellationToken
@@ -115,10 +104,10 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
         var admin = kafka.For(run.Cluster.Key);
         var placement = await admin.DescribePlacementAsync(cancellationToken);
         if (run.Cluster.BrokerIds().Except(placement.Cluster.Brokers.Select(broker => broker.Id)).Count > 0)
-            return WaitAside(run, snapshot, "Kafka to list all brokers");
+            return WaitAside(run, "Kafka to list all brokers");
         var plan = InternalTopics.PlanMoves(goal, run.Cluster, placement);
         if (plan.Blocked is [var obstacle, ..])
-            return WaitAside(run, snapshot, $"room for more replicas ({obstacle})");
+            return WaitAside(run, $"room for more replicas ({obstacle})");
         if (plan.IsEmpty && !placement.Reassignments.Any(move => move.Partition.Topic == goal.Topic))
         {
             await new ReplicaThrottle(admin).FinishTopicAsync(
@@ -160,11 +149,10 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
         }
 
         if (begin.Batch.ExceptFailed(errors) is not { IsEmpty: false } started)
-            return WaitAside(run, snapshot, $"Kafka to move {errors[0].Partition}: {errors[0].Message}");
+            return WaitAside(run, $"Kafka to move {errors[0].Partition}: {errors[0].Message}");
 
         // The batch has started, so the audit log needs it even if the process is stopping.
-        var live = snapshot.Observed.Find(run.Resource.Key);
-        await reporter.ReportBatchStartedAsync(run, live, description, remaining, started, CancellationToken.None);
+        await reporter.ReportBatchStartedAsync(run, run.Live, description, remaining, started, CancellationToken.None);
         return new ClusterStepResult.Replan();
     }
 

@@ -1,7 +1,6 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -30,21 +29,17 @@ internal sealed class LeaderElectionStep(
     /// </summary>
     private static readonly TimeSpan MaxCatchUpWait = TimeSpan.FromMinutes(1);
 
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         // A paused rolling restart will move the leaders again, so wait until it ends.
         if (
-            snapshot.FindEffect<ClusterEffect.RestartNodes>() is not null
+            run.FindEffect<ClusterEffect.RestartNodes>() is not null
             || run.IsLeaderElectionDone
-            || !(run.HasRestartedNodes || IsResumed(run, snapshot.Observed.Find(run.Desired.Manifest.Key)))
+            || !(run.HasRestartedNodes || IsResumed(run))
         )
-            return new ClusterStepResult.Continue(snapshot);
+            return new ClusterStepResult.Continue();
         if (
-            await observer.ObserveHealthAsync(run.Cluster, snapshot.Observed, cancellationToken)
+            await observer.ObserveHealthAsync(run.Cluster, run.Observed, cancellationToken)
             is Observed<KafkaHealthView>.Known health
         )
         {
@@ -60,7 +55,7 @@ internal sealed class LeaderElectionStep(
         }
 
         run.IsLeaderElectionDone = true;
-        return new ClusterStepResult.Continue(snapshot);
+        return new ClusterStepResult.Continue();
     }
 
     private async Task<ClusterStepResult> WaitAsync(
@@ -104,10 +99,10 @@ internal sealed class LeaderElectionStep(
     /// <summary>
     /// Returns whether an earlier run applied the whole change. That run may have been interrupted before this step.
     /// </summary>
-    private static bool IsResumed(ClusterRun run, KubeObject? live) =>
+    private static bool IsResumed(ClusterRun run) =>
         run.CompletedSteps.Count == 0
         && run.Request.Operation != ChangeOperation.Create
-        && live?.Annotation(MetadataKeys.Change) == run.Request.ChangeId;
+        && run.Live?.Annotation(MetadataKeys.Change) == run.Request.ChangeId;
 
     private static TimeSpan Min(TimeSpan left, TimeSpan right) => left < right ? left : right;
 }

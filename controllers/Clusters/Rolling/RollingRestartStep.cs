@@ -28,15 +28,11 @@ internal sealed class RollingRestartStep(
     TimeProvider time
 ) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        var restart = snapshot.FindEffect<ClusterEffect.RestartNodes>();
-        if (restart is null && snapshot.Nodes.IsSettled)
-            return new ClusterStepResult.Continue(snapshot);
+        var restart = run.FindEffect<ClusterEffect.RestartNodes>();
+        if (restart is null && run.Nodes.IsSettled)
+            return new ClusterStepResult.Continue();
         (run.HasRestartedNodes, run.SettledAt, run.IsLeaderElectionDone) = (
             run.Request.Operation != ChangeOperation.Create,
             null,
@@ -44,13 +40,13 @@ internal sealed class RollingRestartStep(
         );
         // Until the StatefulSets are observed, the list of pods to restart is incomplete, and a deleted pod may be
         // recreated from the old template.
-        if (snapshot.Nodes.Roles.Any(role => !role.IsObserved))
+        if (run.Nodes.Roles.Any(role => !role.IsObserved))
             return new ClusterStepResult.Wait("the StatefulSet controller to observe the latest templates");
-        var (step, health) = await DecideAsync(run, restart, snapshot, cancellationToken);
+        var (step, health) = await DecideAsync(run, restart, cancellationToken);
         switch (step)
         {
             case RollingRestartAction.Restart { Pods: var pods }:
-                return await RestartUnlessPausedAsync(run, restart!, pods, snapshot, health, cancellationToken);
+                return await RestartUnlessPausedAsync(run, restart!, pods, health, cancellationToken);
             case RollingRestartAction.Wait wait:
                 return new ClusterStepResult.Wait(wait.Reason)
                 {
@@ -67,22 +63,21 @@ internal sealed class RollingRestartStep(
         ClusterRun run,
         ClusterEffect.RestartNodes restart,
         ImmutableArray<PodView> pods,
-        ClusterSnapshot snapshot,
         Observed<KafkaHealthView>? health,
         CancellationToken cancellationToken
     )
     {
         var decidedAt = time.GetTimestamp();
         var effect = pods[0].IsDownOrNeverStarted ? EffectClass.Reversible : EffectClass.Disruptive;
-        if (effect == EffectClass.Disruptive && snapshot.Observed.Find(run.Desired.Manifest.Key) is { } live)
+        if (effect == EffectClass.Disruptive && run.Live is { } live)
         {
-            var since = ChangeStart.OfRestart(live, snapshot.Nodes, restart.Pods, snapshot.Observed, run.ChangeStart);
+            var since = ChangeStart.OfRestart(live, run.Nodes, restart.Pods, run.Observed, run.ChangeStart);
             // The restart may renew certificates, and an expired certificate would stop the cluster.
             if (live.IsCondition("CertificatesHealthy", "False"))
                 since = null;
-            var restarted = run.Restarts.Update(snapshot);
+            var restarted = run.Restarts.Update(run.Snapshot);
             var step = new PausableStep("rolling restart", since, restarted, run.Restarts.Total, TargetBrokerAsync);
-            if (await pauses.CheckAsync(run, snapshot, step, cancellationToken) is { } pause)
+            if (await pauses.CheckAsync(run, step, cancellationToken) is { } pause)
                 return pause;
             if (await passwords.CheckAsync(run, cancellationToken) is { } repair)
                 return repair;
@@ -92,25 +87,25 @@ internal sealed class RollingRestartStep(
         {
             Health = health,
             DecidedAt = decidedAt,
-            BeforeAsync = () => ReportRestartsAsync(run, restart, pods, snapshot, cancellationToken),
+            BeforeAsync = () => ReportRestartsAsync(run, restart, pods, cancellationToken),
             OnDeleted = pod =>
             {
                 run.CompletedSteps.Add(DescribeRestart(run, restart, pod));
                 run.ArePasswordsChecked = false;
             },
         };
-        if (await gate.DeleteAsync(run, snapshot, deletion, cancellationToken) is { } obstacle)
+        if (await gate.DeleteAsync(run, deletion, cancellationToken) is { } obstacle)
             return new ClusterStepResult.Wait(obstacle);
         run.CatchUp.Reset();
         return new ClusterStepResult.Replan();
 
         async Task<bool> TargetBrokerAsync(int broker)
         {
-            var name = snapshot.Nodes.Nodes.FirstOrDefault(node => node.IsBroker && node.NodeId == broker)?.Pod.Name;
+            var name = run.Nodes.Nodes.FirstOrDefault(node => node.IsBroker && node.NodeId == broker)?.Pod.Name;
             if (name is null || !restart.Pods.Contains(name))
                 return false;
-            health = await ObserveHealthAsync(run, snapshot, cancellationToken);
-            var state = BuildState(run, restart, snapshot) with { Order = [name], Health = health };
+            health = await ObserveHealthAsync(run, cancellationToken);
+            var state = BuildState(run, restart) with { Order = [name], Health = health };
             if (RollingRestartDecision.Next(state) is not RollingRestartAction.Restart repair)
                 return false;
             pods = repair.Pods;
@@ -125,18 +120,17 @@ internal sealed class RollingRestartStep(
     private async Task<(RollingRestartAction Action, Observed<KafkaHealthView>? Health)> DecideAsync(
         ClusterRun run,
         ClusterEffect.RestartNodes? restart,
-        ClusterSnapshot snapshot,
         CancellationToken cancellationToken
     )
     {
-        var state = BuildState(run, restart, snapshot);
+        var state = BuildState(run, restart);
         if (RollingRestartDecision.Next(state) is var decision and not RollingRestartAction.QueryHealth)
             return (decision, null);
-        var health = await ObserveHealthAsync(run, snapshot, cancellationToken);
+        var health = await ObserveHealthAsync(run, cancellationToken);
         var step = RollingRestartDecision.Next(state with { Health = health });
         if (step is RollingRestartAction.Wait wait && health is Observed<KafkaHealthView>.Known known)
         {
-            var restarted = run.Restarts.Update(snapshot);
+            var restarted = run.Restarts.Update(run.Snapshot);
             step = await catchUpReporter.ReportAsync(run, wait, known.Value, restarted, cancellationToken);
         }
 
@@ -145,11 +139,10 @@ internal sealed class RollingRestartStep(
 
     private async Task<Observed<KafkaHealthView>> ObserveHealthAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         CancellationToken cancellationToken
     )
     {
-        var observed = await observer.ObserveHealthAsync(run.Cluster, snapshot.Observed, cancellationToken);
+        var observed = await observer.ObserveHealthAsync(run.Cluster, run.Observed, cancellationToken);
         return run.CatchUp.LimitCanaryWait(observed, run.ProgressTimeout / 2, time);
     }
 
@@ -161,11 +154,10 @@ internal sealed class RollingRestartStep(
         ClusterRun run,
         ClusterEffect.RestartNodes restart,
         ImmutableArray<PodView> pods,
-        ClusterSnapshot snapshot,
         CancellationToken cancellationToken
     )
     {
-        var restarted = run.Restarts.Update(snapshot);
+        var restarted = run.Restarts.Update(run.Snapshot);
         foreach (var pod in pods)
         {
             restarted++;
@@ -181,8 +173,13 @@ internal sealed class RollingRestartStep(
             {
                 RestartedPod = pod.Name,
             };
-            var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
-            await reporter.ReportProgressAsync(run.Request, live, [progress], progress.Describe(), cancellationToken);
+            await reporter.ReportProgressAsync(
+                run.Request,
+                run.Live,
+                [progress],
+                progress.Describe(),
+                cancellationToken
+            );
         }
     }
 
@@ -199,17 +196,9 @@ internal sealed class RollingRestartStep(
         : !run.Request.Deltas.IsEmpty ? string.Join(", ", run.Request.Deltas.Select(delta => delta.Path))
         : "a newer template";
 
-    private RollingRestartState BuildState(
-        ClusterRun run,
-        ClusterEffect.RestartNodes? restart,
-        ClusterSnapshot snapshot
-    )
+    private RollingRestartState BuildState(ClusterRun run, ClusterEffect.RestartNodes? restart)
     {
-        var state = RollingRestartState.Of(run.Cluster, snapshot.Nodes, snapshot.Observed, time.GetUtcNow());
-        return state with
-        {
-            Order = restart?.Pods ?? [],
-            Facts = state.Facts.With(pauses.FindSuspension(run, snapshot)),
-        };
+        var state = RollingRestartState.Of(run.Cluster, run.Nodes, run.Observed, time.GetUtcNow());
+        return state with { Order = restart?.Pods ?? [], Facts = state.Facts.With(pauses.FindSuspension(run)) };
     }
 }

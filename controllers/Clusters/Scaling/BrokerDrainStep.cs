@@ -31,23 +31,18 @@ internal sealed class BrokerDrainStep(
     /// <summary>The time within which a running kubelet reports that a pod has terminated.</summary>
     private static readonly TimeSpan KubeletReportTimeout = TimeSpan.FromMinutes(1);
 
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         if (
-            snapshot.FindEffect<ClusterEffect.MovePartitions>()
-                is not { Scaling: { Leaving.IsEmpty: false } scaling } moves
-            || MustRestartFirst(snapshot)
+            run.FindEffect<ClusterEffect.MovePartitions>() is not { Scaling: { Leaving.IsEmpty: false } scaling } moves
+            || MustRestartFirst(run)
         )
-            return new ClusterStepResult.Continue(snapshot);
+            return new ClusterStepResult.Continue();
         try
         {
             return moves.IsDrained
-                ? await RemoveBrokersAsync(run, snapshot, scaling, cancellationToken)
-                : await reassigner.AdvanceAsync(run, snapshot, moves, operation: null, cancellationToken)
+                ? await RemoveBrokersAsync(run, scaling, cancellationToken)
+                : await reassigner.AdvanceAsync(run, moves, operation: null, cancellationToken)
                     ?? new ClusterStepResult.Wait(
                         $"Kafka to report no replicas on {ScalingText.DescribeBrokers(scaling.Leaving)}"
                     );
@@ -64,47 +59,37 @@ internal sealed class BrokerDrainStep(
     /// without it. Other unready nodes do not count: the restart would only wait for them, and a node whose machine is
     /// lost never returns.
     /// </summary>
-    private static bool MustRestartFirst(ClusterSnapshot snapshot) =>
-        snapshot.FindEffect<ClusterEffect.RestartNodes>() is { } restart
-        && snapshot.Nodes.Nodes.Any(node =>
+    private static bool MustRestartFirst(ClusterRun run) =>
+        run.FindEffect<ClusterEffect.RestartNodes>() is { } restart
+        && run.Nodes.Nodes.Any(node =>
             node.Pod is { IsDownOrNeverStarted: true, IsTerminating: false } && restart.Pods.Contains(node.Pod.Name)
         );
 
     private async Task<ClusterStepResult> RemoveBrokersAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         BrokerScaling scaling,
         CancellationToken cancellationToken
     )
     {
-        if (snapshot.Change!.Effects.OfType<ClusterEffect.EndBrokers>().FirstOrDefault() is { } removal)
+        if (run.Change!.Effects.OfType<ClusterEffect.EndBrokers>().FirstOrDefault() is { } removal)
         {
-            var leaving = snapshot.Nodes.Nodes.Where(node => node.IsBroker && removal.Brokers.Contains(node.NodeId));
+            var leaving = run.Nodes.Nodes.Where(node => node.IsBroker && removal.Brokers.Contains(node.NodeId));
             if (await pods.CheckRemovalAsync(run, leaving.Select(node => node.Pod.Name), cancellationToken) is { } held)
                 return held with { IsIntentional = true };
-            await RemoveThrottleAsync(
-                run,
-                snapshot.Observed.Placements[run.Cluster.Key],
-                scaling.Leaving,
-                cancellationToken
-            );
+            await RemoveThrottleAsync(run, scaling.Leaving, cancellationToken);
             await writer.ApplyAsync(new Effect.ApplyObject(removal.StatefulSet, Exists: true, []), cancellationToken);
             run.CompletedSteps.Add($"remove {ScalingText.DescribeBrokers(removal.Brokers)}");
             return new ClusterStepResult.Replan();
         }
 
         if (
-            snapshot.Nodes.Nodes.Any(node =>
-                node.IsBroker && scaling.Leaving.Contains(node.NodeId) && !IsMachineLost(run, snapshot, node)
+            run.Nodes.Nodes.Any(node =>
+                node.IsBroker && scaling.Leaving.Contains(node.NodeId) && !IsMachineLost(run, node)
             )
         )
             return new ClusterStepResult.Wait($"{ScalingText.DescribeBrokers(scaling.Leaving)} to terminate");
-        await cleaner.CleanUpAsync(run.Cluster, scaling.Leaving, snapshot.Observed, cancellationToken);
-        await annotations.WriteAsync(
-            snapshot.Observed.Find(run.Desired.Manifest.Key)!,
-            scaling.RecordAfterRemoval?.ToString(),
-            cancellationToken
-        );
+        await cleaner.CleanUpAsync(run.Cluster, scaling.Leaving, run.Observed, cancellationToken);
+        await annotations.WriteAsync(run.Live!, scaling.RecordAfterRemoval?.ToString(), cancellationToken);
         return new ClusterStepResult.Replan();
     }
 
@@ -114,11 +99,12 @@ internal sealed class BrokerDrainStep(
     /// </summary>
     private Task RemoveThrottleAsync(
         ClusterRun run,
-        KafkaPlacementView placement,
         ImmutableSortedSet<int> leaving,
         CancellationToken cancellationToken
     )
     {
+        var placement = run.Observed.Placements[run.Cluster.Key];
+
         var throttle = run.Mover?.Throttle ?? new ReplicaThrottle(kafka.For(run.Cluster.Key));
         return placement.Reassignments.IsEmpty
             ? throttle.RemoveAsync(
@@ -136,11 +122,10 @@ internal sealed class BrokerDrainStep(
     /// Returns whether the machine of a broker is lost: the grace period has expired, Kafka no longer lists the broker,
     /// and the kubelet has not reported its termination.
     /// </summary>
-    private bool IsMachineLost(ClusterRun run, ClusterSnapshot snapshot, ClusterNode node) =>
+    private bool IsMachineLost(ClusterRun run, ClusterNode node) =>
         node.IsBeingRemoved
-        && !snapshot.Observed.Placements[run.Cluster.Key].Cluster.Brokers.Any(broker => broker.Id == node.NodeId)
-        && snapshot
-            .Observed.Find(new ObjectKey(ResourceType.Pods, run.Desired.Key.Namespace, node.Pod.Name))
+        && !run.Observed.Placements[run.Cluster.Key].Cluster.Brokers.Any(broker => broker.Id == node.NodeId)
+        && run.Observed.Find(new ObjectKey(ResourceType.Pods, run.Desired.Key.Namespace, node.Pod.Name))
             ?.At("metadata", "deletionTimestamp")
             ?.GetDateTimeOffset() + KubeletReportTimeout
             < time.GetUtcNow();

@@ -31,13 +31,12 @@ internal sealed class PartitionReassigner(
     /// <exception cref="ServerApiException">A request to Kafka failed.</exception>
     public async Task<ClusterStepResult?> AdvanceAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         ClusterEffect.MovePartitions moves,
         RequestOperation? operation,
         CancellationToken cancellationToken
     )
     {
-        if (moves.Plan is not { } plan || !snapshot.Observed.Placements.TryGetValue(run.Cluster.Key, out var placement))
+        if (moves.Plan is not { } plan || !run.Observed.Placements.TryGetValue(run.Cluster.Key, out var placement))
             return new ClusterStepResult.Wait("Kafka to report the placement of its partitions");
         // Reassignments that are in progress continue without the absent brokers.
         if (!moves.UnavailableBrokers.IsEmpty && placement.Reassignments.IsEmpty)
@@ -57,8 +56,7 @@ internal sealed class PartitionReassigner(
         if (
             placement.Reassignments.IsEmpty
             && !plan.IsEmpty
-            && await pauses.CheckAsync(run, snapshot, NextBatch(run, snapshot, moves, statistics), cancellationToken)
-                is { } pause
+            && await pauses.CheckAsync(run, NextBatch(run, moves, statistics), cancellationToken) is { } pause
         )
         {
             await run.Mover.IdleAsync(placement, cancellationToken);
@@ -93,7 +91,7 @@ internal sealed class PartitionReassigner(
                 // lack it.
                 await moveReporter.ReportBatchStartedAsync(
                     run,
-                    snapshot.Observed.Find(run.Desired.Manifest.Key),
+                    run.Live,
                     DescribeStep(moves),
                     statistics,
                     begin.Batch.ExceptFailed(errors),
@@ -135,18 +133,12 @@ internal sealed class PartitionReassigner(
             : $"replicas to be copied, and for {ScalingText.DescribeBrokers(moves.UnavailableBrokers)} to be up";
     }
 
-    private static PausableStep NextBatch(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        ClusterEffect.MovePartitions moves,
-        RemainingMoves remaining
-    )
+    private static PausableStep NextBatch(ClusterRun run, ClusterEffect.MovePartitions moves, RemainingMoves remaining)
     {
         // Moves that have not begun cannot be the cause of a burn, and they may be its remedy.
         if (run.Pausing is { MovesBeganAt: null, IsTakenOver: true })
         {
-            var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
-            var requestedAt = moves.Scaling is null ? ChangeStart.OfRebalance(live, snapshot.Observed) : null;
+            var requestedAt = moves.Scaling is null ? ChangeStart.OfRebalance(run.Live, run.Observed) : null;
             run.Pausing.MovesBeganAt = requestedAt ?? run.ChangeStart;
         }
 

@@ -18,26 +18,16 @@ internal sealed class RebalanceStep(
     ClusterOperations operations
 ) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
-        if (
-            snapshot.FindEffect<ClusterEffect.MovePartitions>()
-            is not { Scaling: null or { Leaving.IsEmpty: true } } moves
-        )
-            return new ClusterStepResult.Continue(snapshot);
-        var operation = moves.Scaling is null
-            ? operations.Find(run, snapshot, ClusterRequest.Rebalance).FirstOrDefault()
-            : null;
+        if (run.FindEffect<ClusterEffect.MovePartitions>() is not { Scaling: null or { Leaving.IsEmpty: true } } moves)
+            return new ClusterStepResult.Continue();
+        var operation = moves.Scaling is null ? operations.Find(run, ClusterRequest.Rebalance).FirstOrDefault() : null;
         // Without a request, the moves are only the last batch of a canceled rebalance.
         if (
             operation is null
             && moves.Scaling is null
-            && ClusterRequest.Rebalance.PendingIn(live, snapshot.Observed).Count > 0
+            && ClusterRequest.Rebalance.PendingIn(run.Live, run.Observed).Count > 0
         )
             return new ClusterStepResult.Wait(run.RecordWait);
 
@@ -46,12 +36,12 @@ internal sealed class RebalanceStep(
             var isMovingVolumes = moves.VolumePlans is not null && run.LogDirs.IsThrottled;
             if (
                 !isMovingVolumes
-                && await reassigner.AdvanceAsync(run, snapshot, moves, operation, cancellationToken) is { } result
+                && await reassigner.AdvanceAsync(run, moves, operation, cancellationToken) is { } result
             )
                 return result;
             if (
                 moves.VolumePlans is { } plans
-                && await volumes.AdvanceAsync(run, snapshot, plans, operation!, cancellationToken) is { } wait
+                && await volumes.AdvanceAsync(run, plans, operation!, cancellationToken) is { } wait
             )
                 return wait;
         }
@@ -62,7 +52,7 @@ internal sealed class RebalanceStep(
         }
 
         if (moves.Scaling is not null)
-            await annotations.WriteAsync(live!, value: null, cancellationToken);
+            await annotations.WriteAsync(run.Live!, value: null, cancellationToken);
         else if (operation is not null)
             await operation.CompleteAsync(cancellationToken);
         return new ClusterStepResult.Replan();

@@ -9,19 +9,11 @@ namespace GitOpsKafka.Controllers.Clusters.Scaling;
 /// </summary>
 internal sealed class ScalingAnnotationStep(ScalingAnnotationWriter annotations) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (snapshot.FindEffect<ClusterEffect.MovePartitions>() is not { Scaling: { IsRecorded: false } scaling })
-            return new ClusterStepResult.Continue(snapshot);
-        await annotations.WriteAsync(
-            snapshot.Observed.Find(run.Desired.Manifest.Key)!,
-            scaling.Record.ToString(),
-            cancellationToken
-        );
+        if (run.FindEffect<ClusterEffect.MovePartitions>() is not { Scaling: { IsRecorded: false } scaling })
+            return new ClusterStepResult.Continue();
+        await annotations.WriteAsync(run.Live!, scaling.Record.ToString(), cancellationToken);
         return new ClusterStepResult.Replan();
     }
 }

@@ -10,24 +10,20 @@ namespace GitOpsKafka.Controllers.Clusters.Scaling;
 /// </summary>
 internal sealed class UrgentMoveStep(RebalanceStep rebalance) : IClusterStep
 {
-    public Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         // If a broker that must receive replicas is down too, a later step may have to restart it first.
         var isDue =
-            snapshot.FindEffect<ClusterEffect.MovePartitions>() is { UnavailableBrokers.IsEmpty: true } moves
+            run.FindEffect<ClusterEffect.MovePartitions>() is { UnavailableBrokers.IsEmpty: true } moves
             && (
-                snapshot.Nodes.AwaitsOnlyLostMachines
-                || DrainsUnreadyBroker(moves, snapshot.Nodes)
-                || DrainsDeletedPvc(run, moves, snapshot)
+                run.Nodes.AwaitsOnlyLostMachines
+                || DrainsUnreadyBroker(moves, run.Nodes)
+                || DrainsDeletedPvc(run, moves)
             )
-            && !AwaitsRepair(snapshot);
+            && !AwaitsRepair(run);
         return isDue
-            ? rebalance.ExecuteAsync(run, snapshot, cancellationToken)
-            : Task.FromResult<ClusterStepResult>(new ClusterStepResult.Continue(snapshot));
+            ? rebalance.ExecuteAsync(run, cancellationToken)
+            : Task.FromResult<ClusterStepResult>(new ClusterStepResult.Continue());
     }
 
     private static bool DrainsUnreadyBroker(ClusterEffect.MovePartitions moves, ClusterNodes nodes) =>
@@ -36,11 +32,11 @@ internal sealed class UrgentMoveStep(RebalanceStep rebalance) : IClusterStep
             !nodes.Nodes.Any(node => node.IsBroker && node.NodeId == id && node.Pod.IsReady)
         );
 
-    private static bool DrainsDeletedPvc(ClusterRun run, ClusterEffect.MovePartitions moves, ClusterSnapshot snapshot)
+    private static bool DrainsDeletedPvc(ClusterRun run, ClusterEffect.MovePartitions moves)
     {
-        var shutdown = NodeShutdown.Of(snapshot.Observed.Find(run.Desired.Manifest.Key), snapshot.Observed);
+        var shutdown = NodeShutdown.Of(run.Live, run.Observed);
         return moves.Scaling is null
-            && snapshot.Nodes.Nodes.Any(node =>
+            && run.Nodes.Nodes.Any(node =>
                 moves.Request.Drain.Contains(node.NodeId) && shutdown.LosesVolumes(node.Pod.Name)
             );
     }
@@ -49,9 +45,9 @@ internal sealed class UrgentMoveStep(RebalanceStep rebalance) : IClusterStep
     /// Returns whether a restart may bring a node back. The drain must not delay it, because that node may have the
     /// only replica to copy from.
     /// </summary>
-    private static bool AwaitsRepair(ClusterSnapshot snapshot) =>
-        snapshot.FindEffect<ClusterEffect.RestartNodes>() is { } restarts
-        && snapshot.Nodes.Nodes.Any(node =>
+    private static bool AwaitsRepair(ClusterRun run) =>
+        run.FindEffect<ClusterEffect.RestartNodes>() is { } restarts
+        && run.Nodes.Nodes.Any(node =>
             node.Pod is { IsReady: false, IsMachineNotReady: false, IsTerminating: false }
             && restarts.Pods.Contains(node.Pod.Name)
         );

@@ -17,24 +17,20 @@ namespace GitOpsKafka.Controllers.Clusters.Scaling;
 internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, WriteGate gate, OutcomeReporter reporter)
     : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (snapshot.FindEffect<ClusterEffect.ExpandVolumes>() is { } expansion)
+        if (run.FindEffect<ClusterEffect.ExpandVolumes>() is { } expansion)
         {
-            var result = await ExpandAsync(run, expansion, snapshot.Observed, cancellationToken);
-            if (result is not ClusterStepResult.Wait || !AwaitsOnlyRestarts(expansion, snapshot.Nodes))
+            var result = await ExpandAsync(run, expansion, cancellationToken);
+            if (result is not ClusterStepResult.Wait || !AwaitsOnlyRestarts(expansion, run.Nodes))
                 return result;
         }
 
-        var replacements = snapshot.Change?.Effects.OfType<Effect.ReplaceObject>().ToList() ?? [];
-        if (replacements.Find(effect => snapshot.Observed.Find(effect.Desired.Key)!.IsTerminating) is { } terminating)
+        var replacements = run.Change?.Effects.OfType<Effect.ReplaceObject>().ToList() ?? [];
+        if (replacements.Find(effect => run.Observed.Find(effect.Desired.Key)!.IsTerminating) is { } terminating)
             return new ClusterStepResult.Wait($"{terminating.Desired.Key} to orphan its pods");
         return replacements.Count == 0
-            ? new ClusterStepResult.Continue(snapshot)
+            ? new ClusterStepResult.Continue()
             : await ReplaceAsync(run, replacements[0], cancellationToken);
     }
 
@@ -55,7 +51,6 @@ internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, WriteGate g
     private async Task<ClusterStepResult> ExpandAsync(
         ClusterRun run,
         ClusterEffect.ExpandVolumes expansion,
-        ObservedState observed,
         CancellationToken cancellationToken
     )
     {
@@ -63,7 +58,7 @@ internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, WriteGate g
         foreach (var pvc in toExpand)
         {
             await gate.RequireAsync(EffectClass.Reversible, cancellationToken);
-            var expanded = VolumeClaims.ToResizePatch(observed.Find(pvc.Pvc)!, pvc.Desired);
+            var expanded = VolumeClaims.ToResizePatch(run.Observed.Find(pvc.Pvc)!, pvc.Desired);
             await kubernetes.ApplyAsync(expanded, ObjectWriter.Options, cancellationToken);
             run.CompletedSteps.Add($"expand PVC {pvc}");
         }
@@ -72,7 +67,7 @@ internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, WriteGate g
         if (run.LastExpansionProgress != progress)
             await reporter.ReportProgressAsync(
                 run.Request,
-                observed.Find(run.Desired.Manifest.Key),
+                run.Live,
                 [ToProgressEvent(run, expansion)],
                 progress,
                 cancellationToken

@@ -8,15 +8,11 @@ namespace GitOpsKafka.Controllers.Clusters.Security;
 /// </summary>
 internal sealed class SecurityRecordStep(SecurityWriter writer) : IClusterStep
 {
-    public Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    ) =>
-        snapshot.FindEffect<ClusterEffect.ConvertSecurity>()?.Conversion switch
+    public Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken) =>
+        run.FindEffect<ClusterEffect.ConvertSecurity>()?.Conversion switch
         {
-            { IsStored: false } first => writer.EnterAsync(run, snapshot, first.Record, cancellationToken),
-            { TurnsBack: true } reverted => writer.AdvanceAsync(run, snapshot, reverted, cancellationToken),
-            _ => Task.FromResult<ClusterStepResult>(new ClusterStepResult.Continue(snapshot)),
+            { IsStored: false } first => writer.EnterAsync(run, first.Record, cancellationToken),
+            { TurnsBack: true } reverted => writer.AdvanceAsync(run, reverted, cancellationToken),
+            _ => Task.FromResult<ClusterStepResult>(new ClusterStepResult.Continue()),
         };
 }

@@ -30,30 +30,26 @@ internal sealed class SecurityStep(
     /// <summary>The other processes resolve the internal listener again within half of this time.</summary>
     private static readonly TimeSpan ClientSwitchTime = TimeSpan.FromMinutes(1);
 
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (snapshot.FindEffect<ClusterEffect.ConvertSecurity>()?.Conversion is not { } conversion)
-            return new ClusterStepResult.Continue(snapshot);
+        if (run.FindEffect<ClusterEffect.ConvertSecurity>()?.Conversion is not { } conversion)
+            return new ClusterStepResult.Continue();
 
         // A paused rolling restart lets the later steps run.
-        if (!snapshot.Nodes.IsSettled || snapshot.Change!.Effects.Any(IsUnfinishedWork))
+        if (!run.Nodes.IsSettled || run.Change!.Effects.Any(IsUnfinishedWork))
             return new ClusterStepResult.Wait($"the nodes to complete the security phase {conversion.Phase}");
         try
         {
-            if (await FindWaitReasonAsync(run.Cluster, snapshot, conversion, cancellationToken) is { } reason)
+            if (await FindWaitReasonAsync(run, conversion, cancellationToken) is { } reason)
                 return new ClusterStepResult.Wait(reason);
-            await PrepareAsync(run, snapshot, conversion, cancellationToken);
+            await PrepareAsync(run, conversion, cancellationToken);
         }
         catch (ServerApiException failure)
         {
             return new ClusterStepResult.Wait($"Kafka to respond ({failure.Message})");
         }
 
-        return await writer.AdvanceAsync(run, snapshot, conversion, cancellationToken);
+        return await writer.AdvanceAsync(run, conversion, cancellationToken);
     }
 
     private static bool IsUnfinishedWork(Effect effect) =>
@@ -66,8 +62,7 @@ internal sealed class SecurityStep(
 
     /// <returns>A phrase that follows "waiting for"; null if the next phase can begin.</returns>
     private async Task<string?> FindWaitReasonAsync(
-        KafkaCluster cluster,
-        ClusterSnapshot snapshot,
+        ClusterRun run,
         SecurityConversion conversion,
         CancellationToken cancellationToken
     )
@@ -82,14 +77,14 @@ internal sealed class SecurityStep(
             return "the backups and the other clients of the internal listener to use its new port";
 
         if ((conversion.Phase, next) is (Permissive, AllowingEveryone))
-            return await FindAclWaitReasonAsync(cluster, cancellationToken);
+            return await FindAclWaitReasonAsync(run.Cluster, cancellationToken);
 
         var listener = InternalListener.ForVoters(next)[0];
         if (listener.Port == current.Port)
             return null;
 
         // A voter crashes if it switches before the leader knows the new listener.
-        var health = await reader.QueryHealthAsync(cluster, snapshot.Observed, cancellationToken);
+        var health = await reader.QueryHealthAsync(run.Cluster, run.Observed, cancellationToken);
         return
             health.Quorum is Observed<QuorumView>.Known { Value: var quorum }
             && quorum.Voters.All(voter => quorum.Listeners.GetValueOrDefault(voter.Id, []).Contains(listener.Name))
@@ -110,12 +105,7 @@ internal sealed class SecurityStep(
             : null;
     }
 
-    private async Task PrepareAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        SecurityConversion conversion,
-        CancellationToken cancellationToken
-    )
+    private async Task PrepareAsync(ClusterRun run, SecurityConversion conversion, CancellationToken cancellationToken)
     {
         switch (conversion.Phase, conversion.Next)
         {
@@ -135,7 +125,7 @@ internal sealed class SecurityStep(
                 break;
             case (Plaintext, null):
                 var group = CertificateSecrets.OperatorGroupName(run.Cluster.Key.Name);
-                await certificates.DeleteAsync(run, snapshot, group, cancellationToken);
+                await certificates.DeleteAsync(run, group, cancellationToken);
                 break;
         }
     }

@@ -11,7 +11,6 @@ internal sealed class SecurityWriter(IKubernetesApi kubernetes, OutcomeReporter 
     /// <summary>Reports the phase before it begins, so that a crash leaves none out of the audit log.</summary>
     public Task<ClusterStepResult> EnterAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         SecurityRecord record,
         CancellationToken cancellationToken
     )
@@ -22,44 +21,27 @@ internal sealed class SecurityWriter(IKubernetesApi kubernetes, OutcomeReporter 
         // Each phase has its own rolling restart.
         (run.SettledAt, run.IsLeaderElectionDone) = (null, false);
         var step = $"enter the security phase {record.Phase}";
-        return WriteAsync(run, snapshot, step, value, cancellationToken);
+        return WriteAsync(run, step, value, cancellationToken);
     }
 
     public Task<ClusterStepResult> AdvanceAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         SecurityConversion conversion,
         CancellationToken cancellationToken
     ) =>
         conversion.Next is { } next and not SecurityPhase.Enforced
-            ? EnterAsync(
-                run,
-                snapshot,
-                conversion.Record with
-                {
-                    Phase = next,
-                    Previous = conversion.Phase,
-                },
-                cancellationToken
-            )
-            : WriteAsync(
-                run,
-                snapshot,
-                $"complete the security phase {conversion.Target}",
-                value: null,
-                cancellationToken
-            );
+            ? EnterAsync(run, conversion.Record with { Phase = next, Previous = conversion.Phase }, cancellationToken)
+            : WriteAsync(run, $"complete the security phase {conversion.Target}", value: null, cancellationToken);
 
     private async Task<ClusterStepResult> WriteAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         string step,
         string? value,
         CancellationToken cancellationToken
     )
     {
-        var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
-        var (done, total) = run.Restarts.EndPhase(snapshot);
+        var live = run.Live!;
+        var (done, total) = run.Restarts.EndPhase(run.Snapshot);
         await reporter.ReportProgressAsync(run.Request, live, step, done, total, cancellationToken);
         var patch = live.ToAnnotationPatch(MetadataKeys.Security, value);
         await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);

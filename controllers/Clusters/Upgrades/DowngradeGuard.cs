@@ -13,53 +13,48 @@ namespace GitOpsKafka.Controllers.Clusters.Upgrades;
 /// </summary>
 internal sealed class DowngradeGuard(IKafkaAdminProvider kafka, MetadataFactsCache metadataCache) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         if (
             run.Cluster.Spec.Zookeeper is not null
             || KafkaVersions.Find(run.Cluster.Spec.Version) is not { } target
-            || !snapshot.Nodes.Nodes.Any(node => IsNewer(node.Pod, target))
+            || !run.Nodes.Nodes.Any(node => IsNewer(node.Pod, target))
         )
-            return new ClusterStepResult.Continue(snapshot);
+            return new ClusterStepResult.Continue();
         try
         {
-            return await FindWaitReasonAsync(run, snapshot, target, cancellationToken) is { } reason
+            return await FindWaitReasonAsync(run, target, cancellationToken) is { } reason
                 ? new ClusterStepResult.Wait(reason)
-                : new ClusterStepResult.Continue(snapshot);
+                : new ClusterStepResult.Continue();
         }
         catch (ServerApiException exception)
         {
-            return ShouldRespond(snapshot.Nodes)
+            return ShouldRespond(run.Nodes)
                 ? new ClusterStepResult.Wait($"Kafka to report its metadata version ({exception.Message})")
-                : new ClusterStepResult.Continue(snapshot);
+                : new ClusterStepResult.Continue();
         }
     }
 
     /// <returns>The reason to wait; null if the target release can read the metadata.</returns>
     private async Task<string?> FindWaitReasonAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         KafkaVersion target,
         CancellationToken cancellationToken
     )
     {
-        if (snapshot.Observed.Find(run.Desired.Manifest.Key) is not { } live)
+        if (run.Live is not { } live)
             return null;
         var admin = kafka.For(run.Cluster.Key);
         if (
             (await admin.DescribeClusterAsync(cancellationToken)).ClusterId
-            != KnownClusterId.Of(run.Cluster, live.Uid, snapshot.Observed)
+            != KnownClusterId.Of(run.Cluster, live.Uid, run.Observed)
         )
             return "the cluster's address to reach this cluster (a different Kafka cluster responds there)";
         var features = await admin.DescribeFeaturesAsync(cancellationToken);
         var level = features.Finalized.GetValueOrDefault(MetadataVersions.Feature);
         if (MetadataSupport.IsKnownToSupport(target, level, ObservedReleases.Of(live)))
             return null;
-        metadataCache.Set(live.Uid, features, snapshot.Nodes);
+        metadataCache.Set(live.Uid, features, run.Nodes);
         var cannot = target.IsKnown ? "cannot" : "is not known to";
         return $"the status to report metadata version {MetadataVersions.NameOf(level)}, which Kafka "
             + $"{target.Text} {cannot} read";

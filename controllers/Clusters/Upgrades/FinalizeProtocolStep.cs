@@ -23,27 +23,22 @@ internal sealed class FinalizeProtocolStep(
     TimeProvider time
 ) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (snapshot.FindEffect<ClusterEffect.Finalize>() is not { IsProtocolUpgrade: true } effect)
-            return new ClusterStepResult.Continue(snapshot);
+        if (run.FindEffect<ClusterEffect.Finalize>() is not { IsProtocolUpgrade: true } effect)
+            return new ClusterStepResult.Continue();
         if (!run.IsFinalizing)
         {
             if (
                 run.Cluster.Spec.Upgrade.Soak is { } soak
-                && FinalizeReadiness.WaitReason(snapshot.Nodes, DurationText.Parse(soak), time.GetUtcNow())
-                    is { } soakWait
+                && FinalizeReadiness.WaitReason(run.Nodes, DurationText.Parse(soak), time.GetUtcNow()) is { } soakWait
             )
                 return ClusterStepResult.Wait.ForSoak(soakWait, "spec.upgrade.soak");
-            if (await FindWaitReasonAsync(run, snapshot, cancellationToken) is { } reason)
+            if (await FindWaitReasonAsync(run, cancellationToken) is { } reason)
                 return new ClusterStepResult.Wait(reason) { Progress = reason };
             // No client sends this write, so none calls the gate.
             await gate.RequireAsync(EffectClass.Irreversible, cancellationToken);
-            metadataCache.Set(snapshot.Observed.Find(run.Desired.Manifest.Key)!.Uid, effect.To);
+            metadataCache.Set(run.Live!.Uid, effect.To);
             run.IsFinalizing = true;
             run.Record(effect);
         }
@@ -51,16 +46,12 @@ internal sealed class FinalizeProtocolStep(
         return new ClusterStepResult.Wait($"the status to report protocol version {effect.To}");
     }
 
-    private async Task<string?> FindWaitReasonAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    ) =>
-        await observer.ObserveHealthAsync(run.Cluster, snapshot.Observed, cancellationToken) switch
+    private async Task<string?> FindWaitReasonAsync(ClusterRun run, CancellationToken cancellationToken) =>
+        await observer.ObserveHealthAsync(run.Cluster, run.Observed, cancellationToken) switch
         {
             Observed<KafkaHealthView>.Known known => FinalizeReadiness.WaitReason(
                 run.Cluster,
-                snapshot.Nodes,
+                run.Nodes,
                 known.Value.WithoutCanary()
             ),
             Observed<KafkaHealthView>.Unknown unknown => $"Kafka to respond ({unknown.Reason})",

@@ -5,7 +5,6 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -23,17 +22,13 @@ internal sealed class FinalizeUpgradeStep(
     TimeProvider time
 ) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        if (snapshot.FindEffect<ClusterEffect.Finalize>() is not { IsProtocolUpgrade: false } effect)
-            return new ClusterStepResult.Continue(snapshot);
+        if (run.FindEffect<ClusterEffect.Finalize>() is not { IsProtocolUpgrade: false } effect)
+            return new ClusterStepResult.Continue();
         try
         {
-            return await RaiseFeaturesAsync(run, snapshot, effect, cancellationToken);
+            return await RaiseFeaturesAsync(run, effect, cancellationToken);
         }
         catch (ServerApiException exception) when (!exception.IsRejection)
         {
@@ -44,7 +39,6 @@ internal sealed class FinalizeUpgradeStep(
 
     private async Task<ClusterStepResult> RaiseFeaturesAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         ClusterEffect.Finalize effect,
         CancellationToken cancellationToken
     )
@@ -52,7 +46,7 @@ internal sealed class FinalizeUpgradeStep(
         var admin = kafka.For(run.Cluster.Key);
         if (
             (await admin.DescribeClusterAsync(cancellationToken)).ClusterId
-            != KnownClusterId.Of(run.Cluster, snapshot.Observed.Find(run.Desired.Manifest.Key)!.Uid, snapshot.Observed)
+            != KnownClusterId.Of(run.Cluster, run.Live!.Uid, run.Observed)
         )
             return new ClusterStepResult.Wait(
                 "the cluster's address to reach this cluster (a different Kafka cluster responds there)"
@@ -63,19 +57,19 @@ internal sealed class FinalizeUpgradeStep(
         if (levels.IsEmpty)
         {
             run.IsFinalizing = true;
-            metadataCache.Set(snapshot.Observed.Find(run.Desired.Manifest.Key)!.Uid, features, snapshot.Nodes);
+            metadataCache.Set(run.Live!.Uid, features, run.Nodes);
             return new ClusterStepResult.Wait($"the status to report metadata version {effect.To}");
         }
 
         if (
             run.Cluster.Spec.Upgrade.Soak is { } soak
-            && FinalizeReadiness.WaitReason(snapshot.Nodes, DurationText.Parse(soak), time.GetUtcNow()) is { } soakWait
+            && FinalizeReadiness.WaitReason(run.Nodes, DurationText.Parse(soak), time.GetUtcNow()) is { } soakWait
         )
             return ClusterStepResult.Wait.ForSoak(soakWait, "spec.upgrade.soak");
         if (
             FinalizeReadiness.WaitReason(
                 run.Cluster,
-                snapshot.Nodes,
+                run.Nodes,
                 levels,
                 features,
                 (await admin.DescribeHealthAsync(hasQuorum: true, cancellationToken)).WithoutCanary()
@@ -83,7 +77,7 @@ internal sealed class FinalizeUpgradeStep(
             { } reason
         )
             return new ClusterStepResult.Wait(reason) { Progress = reason };
-        await UpgradeAsync(run, snapshot.Observed, levels, cancellationToken);
+        await UpgradeAsync(run, levels, cancellationToken);
         run.IsFinalizing = true;
         run.CompletedSteps.Add($"{effect.Describe()}; {Describe(levels)}");
         return new ClusterStepResult.Replan();
@@ -95,7 +89,6 @@ internal sealed class FinalizeUpgradeStep(
     /// </summary>
     private async Task UpgradeAsync(
         ClusterRun run,
-        ObservedState observed,
         ImmutableSortedDictionary<string, int> levels,
         CancellationToken cancellationToken
     )
@@ -108,8 +101,8 @@ internal sealed class FinalizeUpgradeStep(
         catch (ServerApiException failure)
             when (failure.Code == IKafkaFeatures.UnsupportedLevel && !run.AreRemovedControllersRefreshed)
         {
-            var clusterId = KnownClusterId.Of(run.Cluster, observed.Find(run.Desired.Manifest.Key)!.Uid, observed)!;
-            var quorum = MigrationEndpoints.QuorumOf(run.Cluster, clusterId, observed);
+            var clusterId = KnownClusterId.Of(run.Cluster, run.Live!.Uid, run.Observed)!;
+            var quorum = MigrationEndpoints.QuorumOf(run.Cluster, clusterId, run.Observed);
             foreach (var id in await admin.RefreshRemovedControllersAsync(quorum, cancellationToken))
                 run.CompletedSteps.Add($"update the registration of the removed controller {id}");
             run.AreRemovedControllersRefreshed = true;

@@ -2,7 +2,6 @@ using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rules;
 
@@ -22,7 +21,6 @@ internal sealed class LogDirMover(IKafkaAdminProvider kafka, OutcomeReporter rep
     /// <exception cref="ServerApiException">A request to Kafka failed.</exception>
     public async Task<ClusterStepResult> AdvanceAsync(
         ClusterRun run,
-        KubeObject live,
         string step,
         IReadOnlyDictionary<int, LogDirPlan> plans,
         CancellationToken cancellationToken
@@ -57,7 +55,7 @@ internal sealed class LogDirMover(IKafkaAdminProvider kafka, OutcomeReporter rep
             var text = $"{step}: {Print.Count(batch.Count - errors.Length, "replica")} of broker {broker}";
             await reporter.ReportProgressAsync(
                 run.Request,
-                live,
+                run.Live,
                 text,
                 progress.Total - remaining,
                 progress.Total,

@@ -13,7 +13,6 @@ internal sealed class VolumeBalancer(LogDirMover mover, PauseGate pauses)
     /// <exception cref="ServerApiException">A request to Kafka failed.</exception>
     public async Task<ClusterStepResult?> AdvanceAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         ImmutableSortedDictionary<int, LogDirPlan> plans,
         RequestOperation operation,
         CancellationToken cancellationToken
@@ -30,13 +29,12 @@ internal sealed class VolumeBalancer(LogDirMover mover, PauseGate pauses)
         var next = new PausableStep("rebalance", since, total - remaining, total, _ => Task.FromResult(false));
         if (plans.Values.Any(plan => plan.Copying.IsEmpty))
         {
-            if (await pauses.CheckAsync(run, snapshot, next, cancellationToken) is { } pause)
+            if (await pauses.CheckAsync(run, next, cancellationToken) is { } pause)
                 return pause;
             await operation.StartAsync(cancellationToken);
         }
 
         var reason = operation.Request.Action?.Reason;
-        var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
-        return await mover.AdvanceAsync(run, live, $"balance the volumes, because {reason}", plans, cancellationToken);
+        return await mover.AdvanceAsync(run, $"balance the volumes, because {reason}", plans, cancellationToken);
     }
 }

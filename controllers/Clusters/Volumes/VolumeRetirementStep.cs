@@ -21,32 +21,28 @@ internal sealed class VolumeRetirementStep(
     OutcomeReporter reporter
 ) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        var effects = snapshot.Change?.Effects.OfType<ClusterEffect.RetireVolumes>().ToList() ?? [];
+        var effects = run.Change?.Effects.OfType<ClusterEffect.RetireVolumes>().ToList() ?? [];
         if (effects.Count == 0)
-            return new ClusterStepResult.Continue(snapshot);
-        var isRestarting = snapshot.FindEffect<ClusterEffect.RestartNodes>() is not null || !snapshot.Nodes.IsSettled;
+            return new ClusterStepResult.Continue();
+        var isRestarting = run.FindEffect<ClusterEffect.RestartNodes>() is not null || !run.Nodes.IsSettled;
         try
         {
             var leaderless = await ElectMissingLeadersAsync(run, effects, cancellationToken);
             if (leaderless is null && effects.Find(effect => effect.IsUnused) is { } unused)
-                return await ReleaseAsync(run, snapshot, unused, cancellationToken);
+                return await ReleaseAsync(run, unused, cancellationToken);
             if (isRestarting)
-                return new ClusterStepResult.Continue(snapshot);
+                return new ClusterStepResult.Continue();
             return leaderless is null
-                ? await DrainAsync(run, snapshot, effects[0], cancellationToken)
+                ? await DrainAsync(run, effects[0], cancellationToken)
                 : new ClusterStepResult.Wait($"{leaderless} to have a leader");
         }
         catch (ServerApiException failure) when (!failure.IsRejection)
         {
             // A restart may be what makes Kafka respond again.
             return isRestarting
-                ? new ClusterStepResult.Continue(snapshot)
+                ? new ClusterStepResult.Continue()
                 : new ClusterStepResult.Wait($"Kafka to respond ({failure.Message})");
         }
     }
@@ -84,7 +80,6 @@ internal sealed class VolumeRetirementStep(
 
     private async Task<ClusterStepResult> DrainAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         ClusterEffect.RetireVolumes effect,
         CancellationToken cancellationToken
     )
@@ -99,13 +94,7 @@ internal sealed class VolumeRetirementStep(
             .Where(drain => !run.LogDirs.IsDrained(PodOf(drain).Uid, drain.Plan!))
             .ToDictionary(drain => drain.Broker, drain => drain.Plan!);
         if (plans.Count > 0)
-            return await mover.AdvanceAsync(
-                run,
-                snapshot.Observed.Find(run.Desired.Manifest.Key)!,
-                $"empty {effect.DescribeVolumes()}",
-                plans,
-                cancellationToken
-            );
+            return await mover.AdvanceAsync(run, $"empty {effect.DescribeVolumes()}", plans, cancellationToken);
 
         await mover.FinishAsync(run, cancellationToken);
         foreach (var drain in brokers)
@@ -113,7 +102,7 @@ internal sealed class VolumeRetirementStep(
         return new ClusterStepResult.Replan();
 
         KubeObject PodOf(VolumeDrain drain) =>
-            snapshot.Observed.Find(new ObjectKey(ResourceType.Pods, run.Cluster.Key.Namespace, drain.Pod))!;
+            run.Observed.Find(new ObjectKey(ResourceType.Pods, run.Cluster.Key.Namespace, drain.Pod))!;
     }
 
     private static string? FindObstacle(VolumeDrain drain) =>
@@ -127,7 +116,6 @@ internal sealed class VolumeRetirementStep(
 
     private async Task<ClusterStepResult> ReleaseAsync(
         ClusterRun run,
-        ClusterSnapshot snapshot,
         ClusterEffect.RetireVolumes effect,
         CancellationToken cancellationToken
     )
@@ -136,15 +124,8 @@ internal sealed class VolumeRetirementStep(
         if (!effect.Brokers.IsEmpty)
             await mover.FinishAsync(run, cancellationToken);
         var step = $"release {effect.DescribeVolumes()}";
-        await reporter.ReportProgressAsync(
-            run.Request,
-            snapshot.Observed.Find(run.Desired.Manifest.Key),
-            step,
-            1,
-            1,
-            cancellationToken
-        );
-        var release = VolumeRetirement.PlanRelease(effect, run.Cluster, snapshot.Observed);
+        await reporter.ReportProgressAsync(run.Request, run.Live, step, 1, 1, cancellationToken);
+        var release = VolumeRetirement.PlanRelease(effect, run.Cluster, run.Observed);
         await writer.WriteAndContinueAsync(release, cancellationToken);
         run.CompletedSteps.Add(step);
         run.RecordOnce(release);
