@@ -19,7 +19,7 @@ namespace GitOpsKafka.Controllers.Clusters;
 /// </summary>
 internal sealed class ClusterController(
     ClusterPlanner planner,
-    ClusterSteps steps,
+    IEnumerable<IClusterStep> steps,
     ObjectWriter writer,
     TeardownProgress teardowns,
     OutcomeReporter reporter,
@@ -175,7 +175,7 @@ internal sealed class ClusterController(
     {
         ClusterStepResult? paused = null;
         run.RepairWaits.Clear();
-        foreach (var step in steps.InOrder)
+        foreach (var step in steps)
         {
             switch (await step.ExecuteAsync(run, cancellationToken))
             {

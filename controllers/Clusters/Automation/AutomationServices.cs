@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.Clusters.Automation;
 
-/// <summary>Registers the automatic features of a cluster, and the steps that apply their requests.</summary>
+/// <summary>Registers the automatic features of a cluster.</summary>
 internal static class AutomationServices
 {
     public static IServiceCollection AddAutomation(this IServiceCollection services) =>
@@ -16,13 +16,10 @@ internal static class AutomationServices
             .AddSingleton<AutomationStatusCache>()
             .AddSingleton<FailureObserver>()
             .AddSingleton<VolumeRetainer>()
-            .AddSingleton<RemountStep>()
-            .AddSingleton<NodeReplacementStep>()
             .AddSingleton<ReplacementThrottle>()
             .AddLoop<SelfHealingLoop>()
             .AddLoop<StrandedPodLoop>()
             .AddSingleton<DiskHistory>()
-            .AddSingleton<VolumeGrowthStep>()
             .AddLoop<VolumeGrowthLoop>()
             .AddSingleton<TrafficHistory>()
             .AddSingleton<VolumeBalancer>()
