@@ -61,10 +61,8 @@ internal sealed class ClusterLossGuard(
     {
         foreach (var claim in claims.Where(claim => claim.Annotation(ClusterLosses.RetainedConfig) != mark))
         {
-            if (claim.IsTerminating || ForeignObjects.IsForeign(claim))
-                continue;
-            var patch = claim.ToAnnotationPatch(ClusterLosses.RetainedConfig, mark);
-            await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
+            if (!claim.IsTerminating && !ForeignObjects.IsForeign(claim))
+                await kubernetes.AnnotateAsync(claim, ClusterLosses.RetainedConfig, mark, cancellationToken);
         }
     }
 

@@ -4,7 +4,6 @@ using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Configuration;
 using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Controllers.Clusters.Health;
-using GitOpsKafka.Controllers.Clusters.Listeners;
 using GitOpsKafka.Controllers.Clusters.Migration;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Nodes;
@@ -47,7 +46,6 @@ internal static class ClusterModule
             .AddSingleton<QuotaWriter>()
             .AddSingleton<LogLevelObserver>()
             .AddSingleton<LogDirMover>()
-            .AddSingleton<RestartRequester>()
             .AddSingleton<SecurityWriter>()
             .AddSingleton<OpenAclWriter>()
             .AddLoop<OpenAclLoop>()
@@ -59,7 +57,6 @@ internal static class ClusterModule
             .AddSingleton<VoterWriter>()
             .AddSingleton<VoterRestorer>()
             .AddSingleton<DiskLossRecorder>()
-            .AddSingleton<ScalingAnnotationWriter>()
             .AddSingleton<PartitionReassigner>()
             .AddSingleton<RemovedBrokerCleaner>()
             .AddSingleton<ClusterIdCache>()

@@ -36,8 +36,7 @@ internal sealed class CertificateRestartAnnotator(
                 || pod.Annotation(NodeAnnotations.RestartReason) is not null
             )
                 continue;
-            var patch = pod.ToAnnotationPatch(NodeAnnotations.RestartReason, Reason);
-            await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
+            await kubernetes.RequestRestartAsync(pod, Reason, cancellationToken);
             logger.CertificateRestartRequested(name, cluster);
         }
     }

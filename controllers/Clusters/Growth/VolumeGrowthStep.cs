@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Clusters.Operations;
-using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -25,7 +24,6 @@ internal sealed class VolumeGrowthStep(
     IKubernetesApi kubernetes,
     DiskHistory disks,
     ClusterOperations operations,
-    RestartRequester restarts,
     PodGate pods,
     OutcomeReporter reporter
 ) : IClusterStep
@@ -153,7 +151,11 @@ internal sealed class VolumeGrowthStep(
                 return obstacle;
         }
         else
-            await restarts.RequestAsync(run.Observed.Find(key)!, GrowthRequest.RestartReason, cancellationToken);
+            await kubernetes.RequestRestartAsync(
+                run.Observed.Find(key)!,
+                GrowthRequest.RestartReason,
+                cancellationToken
+            );
         run.RepairedPods.Add(node.Name);
         return null;
     }

@@ -1,7 +1,7 @@
-using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rendering;
 
 namespace GitOpsKafka.Controllers.Clusters.Quorums;
@@ -9,7 +9,7 @@ namespace GitOpsKafka.Controllers.Clusters.Quorums;
 /// <summary>
 /// Records the restarts of <see cref="QuorumBootstrap"/> on the pods, whose template does not change.
 /// </summary>
-internal sealed class BootstrapRestartStep(RestartRequester restarts) : IClusterStep
+internal sealed class BootstrapRestartStep(IKubernetesApi kubernetes) : IClusterStep
 {
     public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
     {
@@ -21,7 +21,7 @@ internal sealed class BootstrapRestartStep(RestartRequester restarts) : ICluster
             .Where(pod => !pod.IsTerminating && pod.Annotation(NodeAnnotations.RestartReason) is null)
             .ToList();
         foreach (var pod in unmarked)
-            await restarts.RequestAsync(pod, QuorumBootstrap.RestartReason, cancellationToken);
+            await kubernetes.RequestRestartAsync(pod, QuorumBootstrap.RestartReason, cancellationToken);
         return unmarked.Count == 0 ? new ClusterStepResult.Continue() : new ClusterStepResult.Replan();
     }
 }

@@ -10,6 +10,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Clusters.Scaling;
 
@@ -24,7 +25,7 @@ internal sealed class BrokerDrainStep(
     ObjectWriter writer,
     PodGate pods,
     RemovedBrokerCleaner cleaner,
-    ScalingAnnotationWriter annotations,
+    IKubernetesApi kubernetes,
     TimeProvider time
 ) : IClusterStep
 {
@@ -89,7 +90,12 @@ internal sealed class BrokerDrainStep(
         )
             return new ClusterStepResult.Wait($"{ScalingText.DescribeBrokers(scaling.Leaving)} to terminate");
         await cleaner.CleanUpAsync(run.Cluster, scaling.Leaving, run.Observed, cancellationToken);
-        await annotations.WriteAsync(run.Live!, scaling.RecordAfterRemoval?.ToString(), cancellationToken);
+        await kubernetes.AnnotateAsync(
+            run.Live!,
+            MetadataKeys.Scaling,
+            scaling.RecordAfterRemoval?.ToString(),
+            cancellationToken
+        );
         return new ClusterStepResult.Replan();
     }
 

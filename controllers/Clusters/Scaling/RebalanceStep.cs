@@ -4,6 +4,8 @@ using GitOpsKafka.Controllers.Clusters.Volumes;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Clusters.Scaling;
 
@@ -14,7 +16,7 @@ namespace GitOpsKafka.Controllers.Clusters.Scaling;
 internal sealed class RebalanceStep(
     PartitionReassigner reassigner,
     VolumeBalancer volumes,
-    ScalingAnnotationWriter annotations,
+    IKubernetesApi kubernetes,
     ClusterOperations operations
 ) : IClusterStep
 {
@@ -52,7 +54,7 @@ internal sealed class RebalanceStep(
         }
 
         if (moves.Scaling is not null)
-            await annotations.WriteAsync(run.Live!, value: null, cancellationToken);
+            await kubernetes.AnnotateAsync(run.Live!, MetadataKeys.Scaling, value: null, cancellationToken);
         else if (operation is not null)
             await operation.CompleteAsync(cancellationToken);
         return new ClusterStepResult.Replan();

@@ -40,11 +40,9 @@ internal sealed class SecurityWriter(IKubernetesApi kubernetes, OutcomeReporter 
         CancellationToken cancellationToken
     )
     {
-        var live = run.Live!;
         var (done, total) = run.Restarts.EndPhase(run.Snapshot);
-        await reporter.ReportProgressAsync(run.Request, live, step, done, total, cancellationToken);
-        var patch = live.ToAnnotationPatch(MetadataKeys.Security, value);
-        await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
+        await reporter.ReportProgressAsync(run.Request, run.Live, step, done, total, cancellationToken);
+        await kubernetes.AnnotateAsync(run.Live!, MetadataKeys.Security, value, cancellationToken);
         run.CompletedSteps.Add(step);
         return new ClusterStepResult.Replan();
     }

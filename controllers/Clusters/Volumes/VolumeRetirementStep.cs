@@ -1,5 +1,4 @@
 using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
@@ -16,7 +15,7 @@ namespace GitOpsKafka.Controllers.Clusters.Volumes;
 internal sealed class VolumeRetirementStep(
     IKafkaAdminProvider kafka,
     LogDirMover mover,
-    RestartRequester restarts,
+    IKubernetesApi kubernetes,
     ObjectWriter writer,
     OutcomeReporter reporter
 ) : IClusterStep
@@ -98,7 +97,7 @@ internal sealed class VolumeRetirementStep(
 
         await mover.FinishAsync(run, cancellationToken);
         foreach (var drain in brokers)
-            await restarts.RequestAsync(PodOf(drain), "an emptied volume", cancellationToken);
+            await kubernetes.RequestRestartAsync(PodOf(drain), "an emptied volume", cancellationToken);
         return new ClusterStepResult.Replan();
 
         KubeObject PodOf(VolumeDrain drain) =>

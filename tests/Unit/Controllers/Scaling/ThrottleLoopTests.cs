@@ -3,6 +3,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Objects;
@@ -31,7 +32,7 @@ public sealed class ThrottleLoopTests
         {
             var platform = _cluster.Platform;
             var live = (await platform.Api.GetAsync(ResourceKinds.ObjectOf(World.OrdersCluster), default))!;
-            await new ScalingAnnotationWriter(platform.Api).WriteAsync(live, "2-3", default);
+            await platform.Api.AnnotateAsync(live, MetadataKeys.Scaling, "2-3", default);
             await platform.Api.ApplyStatusAsync(
                 KubeObject.Of(
                     live.Key.Type,

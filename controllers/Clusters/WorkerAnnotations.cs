@@ -1,0 +1,27 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Rendering;
+
+namespace GitOpsKafka.Controllers.Clusters;
+
+/// <summary>Writes the annotations in which the worker keeps state on clusters, pods and PVCs.</summary>
+internal static class WorkerAnnotations
+{
+    /// <param name="value">Null to remove the annotation.</param>
+    public static Task AnnotateAsync(
+        this IKubernetesApi kubernetes,
+        KubeObject live,
+        string name,
+        string? value,
+        CancellationToken cancellationToken
+    ) => kubernetes.ApplyAsync(live.ToAnnotationPatch(name, value), ApplyOptions.WorkerPatch, cancellationToken);
+
+    /// <summary>Adds a pod to the next rolling restart, with all of its safety checks.</summary>
+    /// <param name="reason">A phrase that follows "because of".</param>
+    public static Task RequestRestartAsync(
+        this IKubernetesApi kubernetes,
+        KubeObject pod,
+        string reason,
+        CancellationToken cancellationToken
+    ) => kubernetes.AnnotateAsync(pod, NodeAnnotations.RestartReason, reason, cancellationToken);
+}
