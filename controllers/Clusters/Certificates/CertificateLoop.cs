@@ -22,7 +22,8 @@ internal sealed class CertificateLoop(
     ServedCertificateReader servedReader,
     BrokerCertificateReloader reloader,
     CertificateRestartAnnotator restartAnnotator,
-    CertificateReporter reporter,
+    CertificateMetrics metrics,
+    CertificateWarnings warnings,
     IOptions<CertificateOptions> options,
     TimeProvider time,
     ResourceRecords? records = null
@@ -41,7 +42,7 @@ internal sealed class CertificateLoop(
         var nodes = ClusterCertificates.TlsNodes(ClusterLayout.AddTo(cluster, observed));
         // Stop reporting on a cluster that no longer uses TLS, because the expiry of its certificates does not matter.
         if (nodes.IsEmpty)
-            reporter.Remove(cluster.Key);
+            metrics.Remove(cluster.Key);
         var presented = await servedReader.ProbeAsync(nodes, cancellationToken);
         // A probe can take seconds, and the write of a truststore must list the pods that were created meanwhile.
         observed = observed with { Objects = observed.Objects.SetItems(caches.Observe()) };
@@ -51,7 +52,9 @@ internal sealed class CertificateLoop(
             is not { } result
         )
             return LoopResult.Done;
-        await reporter.ReportAsync(cluster.Key, result, cancellationToken);
+        var expiries = CertificateExpiry.InUse(result.State, result.Desired, result.Desired.Times, time.GetUtcNow());
+        metrics.Set(cluster.Key, new CertificateHealth(expiries, result.Plan.Problems));
+        await warnings.WarnAsync(cluster.Key, result, expiries, cancellationToken);
         // Every worker needs the certificates for its metrics, and writes to their Secrets have preconditions. Reloads
         // and restart annotations have none, so only the owner writes them.
         if (!assignment.Owns(cluster.Key))
@@ -76,7 +79,7 @@ internal sealed class CertificateLoop(
 
     public override Task ReleaseAsync(WorkItem item)
     {
-        reporter.Remove(item.Resource);
+        metrics.Remove(item.Resource);
         return Task.CompletedTask;
     }
 }

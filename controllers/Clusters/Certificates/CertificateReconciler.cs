@@ -67,10 +67,7 @@ internal sealed class CertificateReconciler(
         CancellationToken cancellationToken
     )
     {
-        if (
-            await ReadLiveAsync(ClusterLayout.AddTo(cluster, observed), cancellationToken)
-            is not var (live, annotatedCluster)
-        )
+        if (await ReadLiveAsync(cluster, observed, cancellationToken) is not var (live, annotatedCluster))
             return null;
         var desired = ClusterCertificates.Desired(annotatedCluster, observed, times)!;
         if (desired.Nodes.Any(nodes => !nodes.Listeners.IsEmpty))
@@ -99,10 +96,7 @@ internal sealed class CertificateReconciler(
         CancellationToken cancellationToken
     )
     {
-        if (
-            await ReadLiveAsync(ClusterLayout.AddTo(cluster, observed), cancellationToken)
-            is not var (live, annotatedCluster)
-        )
+        if (await ReadLiveAsync(cluster, observed, cancellationToken) is not var (live, annotatedCluster))
             return null;
         if (generation is not null && generation != live.Generation)
             return null;
@@ -114,12 +108,15 @@ internal sealed class CertificateReconciler(
     /// </returns>
     private async Task<(KubeObject Live, KafkaCluster Cluster)?> ReadLiveAsync(
         KafkaCluster cluster,
+        ObservedState observed,
         CancellationToken cancellationToken
     )
     {
+        cluster = ClusterLayout.AddTo(cluster, observed);
         if (
             ClusterCertificates.TlsNodes(cluster).IsEmpty
-            || await FindAsync(cluster, cancellationToken) is not { IsTerminating: false } live
+            || await kubernetes.GetAsync(ResourceKinds.ObjectOf(cluster.Key), cancellationToken)
+                is not { IsTerminating: false } live
             || ResourceJson.TryRead<KafkaCluster>(live.Json) is not { } liveCluster
         )
             return null;
@@ -174,9 +171,6 @@ internal sealed class CertificateReconciler(
             await events.RecordAsync(live, step.GetType().Name, step.Describe(), isWarning: false, cancellationToken);
         }
     }
-
-    private Task<KubeObject?> FindAsync(KafkaCluster cluster, CancellationToken cancellationToken) =>
-        kubernetes.GetAsync(ResourceKinds.ObjectOf(cluster.Key), cancellationToken);
 
     /// <returns>The written Secret; null if another worker wrote it first.</returns>
     private async Task<KubeObject?> TryWriteAsync(SecretWrite write, CancellationToken cancellationToken)

@@ -34,9 +34,8 @@ internal static class CertificateServices
             .AddSingleton<ServedCertificateReader>()
             .AddSingleton<BrokerCertificateReloader>()
             .AddSingleton<CertificateRestartAnnotator>()
-            .AddSingleton<CertificateWarnings>()
             .AddSingleton<CertificateLoadTracker>()
-            .AddSingleton<CertificateReporter>()
+            .AddSingleton<CertificateWarnings>()
             .AddLoop<CertificateLoop>();
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
@@ -12,6 +13,7 @@ namespace GitOpsKafka.Controllers.Clusters.Certificates;
 /// owns the cluster. Thread-safe; the history of warnings is held only in memory.
 /// </summary>
 internal sealed class CertificateWarnings(
+    CertificateLoadTracker loadTracker,
     WorkerAssignment assignment,
     KubernetesEventRecorder events,
     TimeProvider time,
@@ -19,54 +21,41 @@ internal sealed class CertificateWarnings(
 )
 {
     private static readonly TimeSpan RepeatInterval = TimeSpan.FromDays(1);
-
     private readonly ConcurrentDictionary<(ResourceKey Cluster, string Message), DateTimeOffset> _lastWarnedAt = new();
 
-    /// <param name="overduePods">The pods that should have loaded their certificates by now.</param>
     public async Task WarnAsync(
         ResourceKey cluster,
         CertificateReconcileResult result,
         IEnumerable<CertificateExpiry> expiries,
-        IEnumerable<string> overduePods,
         CancellationToken cancellationToken
     )
     {
+        var overduePods = loadTracker.Update(cluster, result.Plan.NodesToReload);
         if (!assignment.Owns(cluster))
             return;
+
         foreach (var expiry in expiries.Where(expiry => expiry.IsExpiringSoon))
             await WarnOnceAsync(
-                cluster,
-                result,
                 "CertificateExpires",
-                $"certificate {expiry.Name} expires at {expiry.NotAfter:yyyy-MM-ddTHH:mm:ssZ} and was not renewed",
-                cancellationToken
+                $"certificate {expiry.Name} expires at {expiry.NotAfter:yyyy-MM-ddTHH:mm:ssZ} and was not renewed"
             );
         foreach (var pod in overduePods)
             await WarnOnceAsync(
-                cluster,
-                result,
                 "CertificateNotLoaded",
                 $"{pod} has not loaded its new certificate after several minutes; "
-                    + "check its log for the cause, or restart it",
-                cancellationToken
+                    + "check its log for the cause, or restart it"
             );
         foreach (var problem in result.Plan.Problems)
-            await WarnOnceAsync(cluster, result, "CertificateProblem", problem.ToString(), cancellationToken);
-    }
+            await WarnOnceAsync("CertificateProblem", problem.ToString());
 
-    private async Task WarnOnceAsync(
-        ResourceKey cluster,
-        CertificateReconcileResult result,
-        string reason,
-        string message,
-        CancellationToken cancellationToken
-    )
-    {
-        var now = time.GetUtcNow();
-        if (_lastWarnedAt.TryGetValue((cluster, message), out var last) && now - last < RepeatInterval)
-            return;
-        _lastWarnedAt[(cluster, message)] = now;
-        logger.CertificateWarning(cluster, message);
-        await events.RecordAsync(result.Cluster, reason, message, isWarning: true, cancellationToken);
+        async Task WarnOnceAsync(string reason, string message)
+        {
+            var now = time.GetUtcNow();
+            if (_lastWarnedAt.TryGetValue((cluster, message), out var last) && now - last < RepeatInterval)
+                return;
+            _lastWarnedAt[(cluster, message)] = now;
+            logger.CertificateWarning(cluster, message);
+            await events.RecordAsync(result.Cluster, reason, message, isWarning: true, cancellationToken);
+        }
     }
 }

@@ -51,19 +51,15 @@ public static class KafkaPodState
     /// </summary>
     private static string DescribeMissingAnnotation(KubeObject pod)
     {
-        var kafka = pod.At("spec", "containers")
-            .Items()
-            .FirstOrDefault(container => container.Text("name") == ReservedPodNames.Container);
-        var facts = kafka.At("env").Items().FirstOrDefault(variable => variable.Text("name") == "FACTS");
-        var requiredFiles = facts.Text("value")?.Split(' ');
-        return requiredFiles is null ? ""
-            : requiredFiles.Contains(NodeRuntimeAnnotations.RackFile)
-            && pod.Annotation(NodeRuntimeAnnotations.Rack) is null
-                ? "; its rack is not known"
-            : requiredFiles.Contains(NodeRuntimeAnnotations.AdvertisedFile)
-            && pod.Annotation(NodeRuntimeAnnotations.Advertised) is null
-                ? "; its external address is not known"
+        var requiredFiles = PodView.VariableOf(pod, "FACTS")?.Split(' ') ?? [];
+        if (Lacks(NodeRuntimeAnnotations.RackFile, NodeRuntimeAnnotations.Rack))
+            return "; its rack is not known";
+        return Lacks(NodeRuntimeAnnotations.AdvertisedFile, NodeRuntimeAnnotations.Advertised)
+            ? "; its external address is not known"
             : "";
+
+        bool Lacks(string file, string annotation) =>
+            requiredFiles.Contains(file) && pod.Annotation(annotation) is null;
     }
 
     /// <summary>
@@ -92,6 +88,10 @@ public static class KafkaPodState
     internal static bool HasStarted(KubeObject pod) =>
         KafkaContainerStatus(pod).At("state", "running") is not null
         && KafkaContainerStatus(pod).At("started")?.ValueKind == JsonValueKind.True;
+
+    /// <summary>Returns when the Kafka container started, or null if it is not running.</summary>
+    internal static DateTimeOffset? StartTimeOf(KubeObject pod) =>
+        KafkaContainerStatus(pod).At("state", "running", "startedAt")?.GetDateTimeOffset();
 
     /// <summary>Returns how the Kafka container last ended, or null if it never has.</summary>
     internal static JsonElement? LastTerminationOf(KubeObject pod) =>

@@ -201,7 +201,7 @@ public sealed record PodView(
 
     private static int IdOffsetOf(KubeObject pod) => NumberList.ParseOne(VariableOf(pod, "NODE_ID_OFFSET")) ?? 0;
 
-    private static string? VariableOf(KubeObject pod, string name) =>
+    internal static string? VariableOf(KubeObject pod, string name) =>
         KafkaContainerOf(pod).At("env").Items().FirstOrDefault(variable => variable.Text("name") == name).Text("value");
 
     private static PodView OfPod(KubeObject pod, ObservedState observed)

@@ -22,24 +22,11 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
     public SecretWrite Render(CertificateStep step, CertificateState state, DateTimeOffset now) =>
         step switch
         {
-            CertificateStep.MakeAuthority make => RenderKeySecret(
+            CertificateStep.MakeAuthority make => RenderNewKeySecret(
                 make.Kind,
-                "",
-                CaFiles(make.UserProvided ?? CreateCa(make.Kind, 1, state.Of(make.Kind), now)),
-                next: null,
-                crossSigned: null,
-                generation: 1,
-                request: null
+                CaFiles(make.UserProvided ?? CreateCa(make.Kind, 1, state.Of(make.Kind), now))
             ),
-            CertificateStep.NoteLostKey note => RenderKeySecret(
-                note.Kind,
-                "",
-                CaFiles(note.Certificate.Pem, key: null),
-                next: null,
-                crossSigned: null,
-                generation: 1,
-                request: null
-            ),
+            CertificateStep.NoteLostKey note => RenderNewKeySecret(note.Kind, CaFiles(note.Certificate.Pem, key: null)),
             CertificateStep.PrepareAuthority prepare => RenderPreparedCa(prepare, state.Of(prepare.Kind), now),
             CertificateStep.PromoteAuthority promote => RenderPromotedCa(promote.Kind, state.Of(promote.Kind), now),
             CertificateStep.ForgetRequest forget => RenderWithoutRequest(forget.Kind, state.Of(forget.Kind)),
@@ -49,6 +36,9 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
             CertificateStep.TakeCertificates take => RenderLeafSecret(take.StatefulSet, [], state, now),
             _ => throw new System.Diagnostics.UnreachableException(),
         };
+
+    private SecretWrite RenderNewKeySecret(CaKind kind, Dictionary<string, string> files) =>
+        RenderKeySecret(kind, "", files, next: null, crossSigned: null, generation: 1, request: null);
 
     private SecretWrite RenderPreparedCa(CertificateStep.PrepareAuthority step, LiveCa live, DateTimeOffset now)
     {
@@ -150,24 +140,14 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
     {
         var isAdded = step.Certificates.Except(live.Trust ?? []).Any();
         var since = isAdded ? now : live.TrustedSince;
-        return new SecretWrite(
-            BuildSecret(
-                CertificateSecrets.TrustSecretName(desired.Cluster, step.Kind),
-                null,
-                live.TrustVersion,
-                new(StringComparer.Ordinal)
-                {
-                    [CertificateAnnotations.TrustedSince] = CertificateAnnotations.FormatTime(since),
-                },
-                new(StringComparer.Ordinal)
-                {
-                    [CertificateSecrets.CertificateFile] = string.Concat(
-                        step.Certificates.Select(certificate => certificate.Pem)
-                    ),
-                }
+        var files = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            [CertificateSecrets.CertificateFile] = string.Concat(
+                step.Certificates.Select(certificate => certificate.Pem)
             ),
-            IsNew: false
-        );
+        };
+        var name = CertificateSecrets.TrustSecretName(desired.Cluster, step.Kind);
+        return new SecretWrite(BuildSecret(name, null, live.TrustVersion, TrustedSince(since), files), IsNew: false);
     }
 
     private SecretWrite RenderLeafSecret(
@@ -213,28 +193,25 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
                 CertificateSecrets.LeafSecretName(statefulSet),
                 RoleOf(statefulSet),
                 live.Version,
-                LeafAnnotations(live, state, now),
+                TrustedSince(FindTrustChange(live, state.Cluster, now)),
                 files
             ),
             IsNew: false
         );
     }
 
-    private static Dictionary<string, string> LeafAnnotations(
-        LiveLeafCertificates live,
-        CertificateState state,
-        DateTimeOffset now
-    )
+    private static DateTimeOffset FindTrustChange(LiveLeafCertificates live, LiveCa ca, DateTimeOffset now)
     {
-        var since =
-            !NodeTrust.IsCurrent(live.ClusterTrust, state.Cluster) ? now
-            : live.TrustedSince > state.Cluster.TrustedSince ? live.TrustedSince
-            : state.Cluster.TrustedSince;
-        return new Dictionary<string, string>(StringComparer.Ordinal)
+        if (!NodeTrust.IsCurrent(live.ClusterTrust, ca))
+            return now;
+        return live.TrustedSince > ca.TrustedSince ? live.TrustedSince : ca.TrustedSince;
+    }
+
+    private static Dictionary<string, string> TrustedSince(DateTimeOffset since) =>
+        new(StringComparer.Ordinal)
         {
             [CertificateAnnotations.TrustedSince] = CertificateAnnotations.FormatTime(since),
         };
-    }
 
     /// <summary>
     /// Returns the previous certificates to keep for a node. They are needed only with internal TLS. See

@@ -55,16 +55,17 @@ public static class ClusterCertificates
         [
             .. from role in new ClusterIdentity(cluster, "").Roles
             where role.HasCertificates
-            from pod in Pods(role)
+            from ordinal in role.Ordinals
+            let pod = role.PodName(ordinal)
             from sameCertificate in TlsListeners(role)
                 .GroupBy(
-                    listener => listener.HasOwnCertificate ? TlsNode.NameOf(pod.Name, listener.Name) : pod.Name,
+                    listener => listener.HasOwnCertificate ? TlsNode.NameOf(pod, listener.Name) : pod,
                     StringComparer.Ordinal
                 )
             select new TlsNode(
                 sameCertificate.Key,
-                role.Host(pod.Name),
-                role.IsBroker ? role.IdOffset + pod.Ordinal : null,
+                role.Host(pod),
+                role.IsBroker ? role.IdOffset + ordinal : null,
                 [.. sameCertificate]
             ),
         ];
@@ -82,25 +83,13 @@ public static class ClusterCertificates
         [
             .. from pod in observed.InNamespace(ResourceType.Pods, cluster.Metadata.Namespace)
             where pod.Label(MetadataKeys.Cluster) == cluster.Metadata.Name && !pod.IsTerminating
-            let started = StartedAt(pod)
+            let started = KafkaPodState.StartTimeOf(pod)
             where started is not null
             select KeyValuePair.Create(pod.Key.Name, started.Value),
         ];
 
-    private static DateTimeOffset? StartedAt(KubeObject pod) =>
-        (
-            from container in pod.Status.Containers
-            where container.GetProperty("name").ValueEquals(ReservedPodNames.Container)
-            where
-                container.TryGetProperty("state", out var state)
-                && state.TryGetProperty("running", out var running)
-                && running.TryGetProperty("startedAt", out _)
-            select (DateTimeOffset?)
-                container.GetProperty("state").GetProperty("running").GetProperty("startedAt").GetDateTimeOffset()
-        ).SingleOrDefault();
-
     private static CertificateGroup DesiredGroup(NodeRoleView role, ObservedState observed) =>
-        new(role.Name, [.. Pods(role).Select(pod => DesiredNode(role, pod.Name, pod.Ordinal, observed))])
+        new(role.Name, [.. role.Ordinals.Select(ordinal => DesiredNode(role, ordinal, observed))])
         {
             LeavingPods =
             [
@@ -121,8 +110,9 @@ public static class ClusterCertificates
             HasUnobservableCertificates = TlsListeners(role).All(listener => listener.HasOwnCertificate),
         };
 
-    private static NodeNames DesiredNode(NodeRoleView role, string pod, int ordinal, ObservedState observed)
+    private static NodeNames DesiredNode(NodeRoleView role, int ordinal, ObservedState observed)
     {
+        var pod = role.PodName(ordinal);
         var node = new NodeNames(pod, [.. NodeAddresses.Of(role, pod, ordinal, observed)]);
         if (role.Pool is null || !role.Identity.Cluster.Spec.InternalTls)
             return node;
@@ -148,9 +138,6 @@ public static class ClusterCertificates
             .FindByRole(role, observed)
             .Any(live => live.Name == pod && live is { HasCrashed: true, IsReady: false });
     }
-
-    private static IEnumerable<(string Name, int Ordinal)> Pods(NodeRoleView role) =>
-        role.Ordinals.Select(ordinal => ($"{role.Name}-{ordinal}", ordinal));
 
     private static IEnumerable<TlsListener> TlsListeners(NodeRoleView role)
     {

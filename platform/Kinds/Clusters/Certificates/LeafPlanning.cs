@@ -14,18 +14,10 @@ internal static class LeafPlanning
         if (state.Cluster.UsableCa is not { } ca)
             return PlanTrustUpdate(desired, state);
         return desired
-            .AllGroups.Select(nodes => new CertificateStep.IssueLeaves(
-                nodes.StatefulSet,
-                Requests(nodes, state, ca, now)
-            ))
+            .AllGroups.Select(nodes => new CertificateStep.IssueLeaves(nodes.StatefulSet, Requests(nodes)))
             .FirstOrDefault(step => !step.Leaves.IsEmpty);
 
-        ImmutableArray<LeafRequest> Requests(
-            CertificateGroup nodes,
-            CertificateState state,
-            CertificateAuthority ca,
-            DateTimeOffset now
-        )
+        ImmutableArray<LeafRequest> Requests(CertificateGroup nodes)
         {
             var leaves = state.Leaves[nodes.StatefulSet];
             // Every new truststore comes with new certificates. Only the certificate is visible from outside the node,
