@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Migration;
@@ -49,35 +50,17 @@ public static class MigrationPlanning
         ObservedState observed
     )
     {
-        if (
-            difference.Live is not { } live
-            || !AwaitsFinalization(cluster)
-            || !ClusterNodes.Of(cluster, observed).IsSettled
-        )
+        if (difference.Live is not { } live || !AwaitsFinalization(cluster))
             return null;
         var record = cluster.Layout.Migration!;
         var id = Planner.Hash(["finalize migration", difference.Desired.Key.ToString(), live.Uid, $"{record.Step}"]);
-        if (difference.ChangeId is { } currentId && currentId != id)
-            return null;
-        var finalization = new Change(
-            id,
-            difference.Desired.Key,
-            ChangeOperation.Update,
-            difference.DesiredStateCause,
-            difference.Desired,
-            difference.Desired.Manifest.Json,
-            [new FieldDelta(PhasePath, ToJson(MigrationPhase.DualWrite), ToJson(MigrationPhase.Completed))],
-            [ToEffect(cluster, record), .. RebalancePlanning.ConcurrentEffects(live, cluster, observed)],
-            Blocked: null
-        )
-        {
-            HasFixedId = true,
-            IsFinalization = true,
-        };
+        var delta = Comparison.Delta(PhasePath, $"{MigrationPhase.DualWrite}", $"{MigrationPhase.Completed}");
+        var effect = ToEffect(cluster, record);
+        var finalization = FixedChanges.ForFinalization(difference, cluster, observed, id, delta, effect);
         const string Reason =
             "all nodes run in KRaft mode, and the controllers still write to ZooKeeper: until the migration is "
             + "finalized, you can revert it in Git";
-        return cluster.Spec.Upgrade.MigrationSoak is null
+        return finalization is not null && cluster.Spec.Upgrade.MigrationSoak is null
             ? FinalizationOperation.AwaitApproval(finalization, Target, Reason)
             : finalization;
     }
@@ -106,6 +89,4 @@ public static class MigrationPlanning
         new ClusterIdentity(cluster, "")
             .Roles.Where(isSelected)
             .SelectMany(role => role.DesiredOrdinals.Select(role.PodName));
-
-    private static JsonElement ToJson(MigrationPhase phase) => JsonSerializer.SerializeToElement($"{phase}");
 }

@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 
@@ -42,31 +43,14 @@ public static class FinalizePlanning
             || KafkaVersions.Find(cluster.Spec.Version) is not { } version
         )
             return null;
-        if (TargetMetadataVersion(version, live) is not { } to || !ClusterNodes.Of(cluster, observed).IsSettled)
+        if (TargetMetadataVersion(version, live) is not { } to)
             return null;
         // The id excludes the commit. Otherwise every commit would report the change as blocked again.
         var id = Planner.Hash(["finalize", difference.Desired.Key.ToString(), live.Uid, from, to]);
-        if (difference.ChangeId is { } currentId && currentId != id)
-            return null;
-        var finalization = new Change(
-            id,
-            difference.Desired.Key,
-            ChangeOperation.Update,
-            difference.DesiredStateCause,
-            difference.Desired,
-            difference.Desired.Manifest.Json,
-            [new FieldDelta(Path, JsonSerializer.SerializeToElement(from), JsonSerializer.SerializeToElement(to))],
-            [
-                new ClusterEffect.Finalize(from, to) { IsProtocolUpgrade = cluster.Spec.Zookeeper is not null },
-                .. RebalancePlanning.ConcurrentEffects(live, cluster, observed),
-            ],
-            Blocked: null
-        )
-        {
-            HasFixedId = true,
-            IsFinalization = true,
-        };
-        if (cluster.Spec.Upgrade.Finalize == FinalizePolicy.Auto)
+        var effect = new ClusterEffect.Finalize(from, to) { IsProtocolUpgrade = cluster.Spec.Zookeeper is not null };
+        var delta = Comparison.Delta(Path, from, to);
+        var finalization = FixedChanges.ForFinalization(difference, cluster, observed, id, delta, effect);
+        if (finalization is null || cluster.Spec.Upgrade.Finalize == FinalizePolicy.Auto)
             return finalization;
         var reason =
             $"all nodes run Kafka {version.Text}, and spec.upgrade.finalize is Manual: "

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
@@ -42,20 +41,9 @@ internal static class RebalancePlanning
             !moves.CannotDrain && (nodes.AwaitsOnlyLostMachines || (!moves.Request.Drain.IsEmpty && !nodes.IsSettled));
         if (difference.ChangeId?.StartsWith(requestHash, StringComparison.Ordinal) == false && !isRepair)
             return null;
-        return new Change(
-            difference.ChangeId ?? requestHash + Planner.Hash([request.Occurrence])[..IdPartLength],
-            difference.Desired.Key,
-            ChangeOperation.Update,
-            request.CauseOf(difference),
-            difference.Desired,
-            difference.Desired.Manifest.Json,
-            [new FieldDelta(ClusterRequest.Rebalance.Path, null, JsonSerializer.SerializeToElement(request.Value))],
-            [moves],
-            PartitionMovePlanning.CheckDrainable(moves)
-        )
-        {
-            HasFixedId = true,
-        };
+        var id = difference.ChangeId ?? requestHash + Planner.Hash([request.Occurrence])[..IdPartLength];
+        var change = FixedChanges.ForRequest(difference, id, request, [moves]);
+        return change with { Blocked = PartitionMovePlanning.CheckDrainable(moves) };
     }
 
     /// <summary>Plans the drain of a broker that is down from the live resource, because a commit is blocked.</summary>

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
@@ -33,20 +33,8 @@ internal static class RepairPlanning
         if (repairs.IsEmpty)
             return null;
         var request = repairs[0].Request.PendingIn(difference.Live, observed)[0];
-        return new Change(
-            difference.ChangeId
-                ?? Planner.Hash([request.Type.Name, difference.Live!.Uid, request.Value, request.Occurrence]),
-            difference.Desired.Key,
-            ChangeOperation.Update,
-            request.CauseOf(difference),
-            difference.Desired,
-            difference.Desired.Manifest.Json,
-            [new FieldDelta(request.Type.Path, null, JsonSerializer.SerializeToElement(request.Value))],
-            [.. repairs],
-            Blocked: null
-        )
-        {
-            HasFixedId = true,
-        };
+        var id = difference.ChangeId
+            ?? Planner.Hash([request.Type.Name, difference.Live!.Uid, request.Value, request.Occurrence]);
+        return FixedChanges.ForRequest(difference, id, request, [.. repairs]);
     }
 }

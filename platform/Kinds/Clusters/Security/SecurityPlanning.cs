@@ -1,10 +1,10 @@
-using System.Text.Json;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
 
@@ -27,34 +27,16 @@ public static class SecurityPlanning
     /// <returns>Null unless the nodes have their final configuration and no other change is being continued.</returns>
     internal static Change? PlanEnforcement(ResourceDifference difference, KafkaCluster cluster, ObservedState observed)
     {
-        if (
-            difference.Live is not { } live
-            || cluster.Layout.Security is not { AwaitsEnforcement: true } conversion
-            || !ClusterNodes.Of(cluster, observed).IsSettled
-        )
+        if (difference.Live is not { } live || cluster.Layout.Security is not { AwaitsEnforcement: true } conversion)
             return null;
         var id = Planner.Hash(["enforce", $"{cluster.Key}", live.Uid, $"{conversion.Record.Since:O}"]);
-        if (difference.ChangeId is { } currentId && currentId != id)
-            return null;
-        var enforcement = new Change(
-            id,
-            cluster.Key,
-            ChangeOperation.Update,
-            difference.DesiredStateCause,
-            difference.Desired,
-            difference.Desired.Manifest.Json,
-            [new FieldDelta(PhasePath, ToJson(conversion.Phase), ToJson(conversion.Target))],
-            [ToEffect(cluster, conversion), .. RebalancePlanning.ConcurrentEffects(live, cluster, observed)],
-            Blocked: null
-        )
-        {
-            HasFixedId = true,
-            IsFinalization = true,
-        };
+        var delta = Comparison.Delta(PhasePath, $"{conversion.Phase}", $"{conversion.Target}");
+        var effect = ToEffect(cluster, conversion);
+        var enforcement = FixedChanges.ForFinalization(difference, cluster, observed, id, delta, effect);
         const string Reason =
             "every client may still do everything, because spec.authorization.permissiveUntilApproved is true; "
             + "the worker enforces the ACLs when you remove that field or approve the enforcement";
-        return conversion.NeedsApproval
+        return enforcement is not null && conversion.NeedsApproval
             ? FinalizationOperation.AwaitApproval(enforcement, Target, Reason)
             : enforcement;
     }
@@ -122,6 +104,4 @@ public static class SecurityPlanning
 
         static IEnumerable<string> PodsOf(NodeRoleView role) => role.DesiredOrdinals.Select(role.PodName);
     }
-
-    private static JsonElement ToJson(SecurityPhase phase) => JsonSerializer.SerializeToElement($"{phase}");
 }
