@@ -54,11 +54,21 @@ internal static class LeaderExchange
             return false;
         var share = draft.RateShare;
         var tolerated = Math.Max(MinRate, share * draft.Tolerance.BytesPerSecond);
-        var exhaustedPairs = new HashSet<(int, int)>();
-        var changed = false;
-        while (TryBalanceRateOnce(draft, share, tolerated, exhaustedPairs))
-            changed = true;
-        return changed;
+        var minGain = tolerated * MinGainFraction;
+        return BrokerPairs.Improve(draft, Surplus, (from, to) => IsOutsideTarget(from) || IsOutsideTarget(to), TrySwap);
+
+        double Surplus(int broker) => draft.Current.Rate[broker] - share;
+
+        bool IsOutsideTarget(int broker) => Math.Abs(Surplus(broker)) > tolerated / 2;
+
+        bool TrySwap(int from, int to)
+        {
+            var targetRate = Math.Max(minGain, Math.Min(Surplus(from), -Surplus(to)));
+            if (RateExchange.Find(draft, from, to, targetRate, minGain) is not { } swap)
+                return false;
+            Exchange(draft, swap.Fast, from, swap.Slow, to, MoveReasons.Rate(draft, from, to));
+            return true;
+        }
     }
 
     /// <summary>
@@ -102,59 +112,6 @@ internal static class LeaderExchange
                 continue;
             Exchange(draft, outgoingPartition, from, incomingPartition, to, reason);
             return true;
-        }
-
-        return false;
-    }
-
-    /// <param name="exhaustedPairs">
-    /// The broker pairs that have nothing to swap and are not tried again. Otherwise a broker that cannot be relieved
-    /// would be retried before every other broker.
-    /// </param>
-    private static bool TryBalanceRateOnce(
-        MoveDraft draft,
-        double share,
-        double tolerated,
-        HashSet<(int From, int To)> exhaustedPairs
-    )
-    {
-        double Surplus(int broker) => draft.Current.Rate[broker] - share;
-        bool IsOutsideTarget(int broker) => Math.Abs(Surplus(broker)) > tolerated / 2;
-        var overloaded = draft
-            .Index.EligibleBrokers.Where(broker => Surplus(broker) > 0)
-            .OrderByDescending(Surplus)
-            .ThenBy(broker => broker);
-        var underloaded = draft
-            .Index.EligibleBrokers.Where(broker => Surplus(broker) < 0)
-            .OrderBy(Surplus)
-            .ThenBy(broker => broker)
-            .ToList();
-        var minGain = tolerated * MinGainFraction;
-        foreach (var from in overloaded)
-        {
-            foreach (
-                var to in underloaded.Where(to =>
-                    (IsOutsideTarget(from) || IsOutsideTarget(to)) && !exhaustedPairs.Contains((from, to))
-                )
-            )
-            {
-                if (
-                    RateExchange.Find(
-                        draft,
-                        from,
-                        to,
-                        Math.Max(minGain, Math.Min(Surplus(from), -Surplus(to))),
-                        minGain
-                    ) is
-                    { } swap
-                )
-                {
-                    Exchange(draft, swap.Fast, from, swap.Slow, to, MoveReasons.Rate(draft, from, to));
-                    return true;
-                }
-
-                exhaustedPairs.Add((from, to));
-            }
         }
 
         return false;

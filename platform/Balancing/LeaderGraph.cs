@@ -66,11 +66,8 @@ internal sealed class LeaderGraph
     /// Chooses a partition of the topic in which the source broker's leader count exceeds the target broker's the most.
     /// </summary>
     private int ChoosePartition(int from, int to) =>
-        _draft
-            .Current.PartitionsOn(from)
-            .Where(partition =>
-                _draft.Current.Replicas(partition)[0] == from && _draft.Current.HasReplica(partition, to)
-            )
+        LeaderExchange
+            .TransferablePartitions(_draft, from, to)
             .MinBy(partition =>
                 (
                     _draft.Current.TopicLeaders(_draft.Index.Topic[partition], to)

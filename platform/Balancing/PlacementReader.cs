@@ -23,8 +23,8 @@ public static class PlacementReader
     public static Placement Read(KafkaPlacementView view)
     {
         var moving = view.Reassignments.ToDictionary(move => move.Partition, move => move.TargetReplicas);
-        var sizes = ReplicaSizes(view)
-            .GroupBy(replica => replica.Partition)
+        var sizes = RemainingMoves
+            .ReplicaSizes(view.LogDirs)
             .ToDictionary(group => group.Key, group => group.Max(replica => replica.Bytes));
         return new Placement(
             [
@@ -83,13 +83,6 @@ public static class PlacementReader
         from logDirs in view.LogDirs
         where logDirs.Value is Observed<ImmutableArray<LogDirContents>>.Unknown
         select (logDirs.Key, ((Observed<ImmutableArray<LogDirContents>>.Unknown)logDirs.Value).Reason);
-
-    private static IEnumerable<ReplicaSize> ReplicaSizes(KafkaPlacementView view) =>
-        view
-            .LogDirs.Values.OfType<Observed<ImmutableArray<LogDirContents>>.Known>()
-            .SelectMany(logDirs => logDirs.Value)
-            .SelectMany(directory => directory.Replicas)
-            .Where(replica => !replica.IsFuture);
 
     /// <summary>
     /// Returns the space that replicas use plus the free space, minus the reserve. A failed disk holds nothing. If all

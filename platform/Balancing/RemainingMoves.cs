@@ -27,15 +27,7 @@ public sealed record RemainingMoves(int Partitions, long Bytes, ImmutableArray<P
         var sizes = ReplicaSizes(view.LogDirs);
         var inProgress = view
             .Reassignments.Where(move => !move.Adding.IsEmpty)
-            .Select(move =>
-                (
-                    move.Partition,
-                    Bytes: RemainingBytes(
-                        move,
-                        [.. sizes[move.Partition].Select(replica => (replica.Broker, replica.Bytes))]
-                    )
-                )
-            )
+            .Select(move => (move.Partition, Bytes: RemainingBytes(move, sizes[move.Partition])))
             .ToList();
         return new RemainingMoves(
             inProgress.Count + plan.Moves.Count(move => !move.Added.IsEmpty),
@@ -65,7 +57,10 @@ public sealed record RemainingMoves(int Partitions, long Bytes, ImmutableArray<P
             )
             .ToLookup(replica => replica.Partition);
 
-    private static long RemainingBytes(ReassignmentView move, ImmutableArray<(int Broker, long Bytes)> replicas)
+    private static long RemainingBytes(
+        ReassignmentView move,
+        IEnumerable<(int Broker, PartitionId Partition, long Bytes)> replicas
+    )
     {
         var fullSize = replicas.Select(replica => replica.Bytes).DefaultIfEmpty().Max();
         return move.Adding.Sum(broker =>

@@ -18,45 +18,17 @@ internal static class ReplicaGoal
             draft.Tolerance.Counts,
             minDeviation: 1
         );
-        var exhaustedPairs = new HashSet<(int, int)>();
-        var moved = false;
-        while (TryImproveOnce(draft, isDue, exhaustedPairs))
-            moved = true;
-        return moved;
-    }
+        return BrokerPairs.Improve(draft, draft.ReplicaSurplus, IsUneven, TryMove, Epsilon);
 
-    private static bool TryImproveOnce(MoveDraft draft, bool isDue, HashSet<(int From, int To)> exhaustedPairs)
-    {
-        var overloaded = draft
-            .Index.EligibleBrokers.Where(broker => draft.ReplicaSurplus(broker) > Epsilon)
-            .OrderByDescending(draft.ReplicaSurplus)
-            .ThenBy(broker => broker);
-        var underloaded = draft
-            .Index.EligibleBrokers.Where(broker => draft.ReplicaSurplus(broker) < -Epsilon)
-            .OrderBy(draft.ReplicaSurplus)
-            .ThenBy(broker => broker)
-            .ToList();
-        foreach (var from in overloaded)
+        bool IsUneven(int from, int to) => draft.ReplicaSurplus(from) - draft.ReplicaSurplus(to) > 1 + Epsilon;
+
+        bool TryMove(int from, int to)
         {
-            foreach (
-                var to in underloaded.TakeWhile(to =>
-                    draft.ReplicaSurplus(from) - draft.ReplicaSurplus(to) > 1 + Epsilon
-                )
-            )
-            {
-                if (exhaustedPairs.Contains((from, to)))
-                    continue;
-                if (ChoosePartition(draft, from, to, isDue) is { } partition)
-                {
-                    draft.Move(partition, from, to, MoveReasons.Replicas(draft, from, to));
-                    return true;
-                }
-
-                exhaustedPairs.Add((from, to));
-            }
+            if (ChoosePartition(draft, from, to, isDue) is not { } partition)
+                return false;
+            draft.Move(partition, from, to, MoveReasons.Replicas(draft, from, to));
+            return true;
         }
-
-        return false;
     }
 
     /// <summary>
