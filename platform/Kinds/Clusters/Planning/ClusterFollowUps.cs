@@ -106,7 +106,7 @@ internal sealed class ClusterFollowUps(FollowUpContext context)
         {
             var identity = new ClusterIdentity(_cluster, "");
             var budgets = identity
-                .RolesWithoutPools.Select(role => DisruptionBudgetRenderer.Render(identity, role).Key)
+                .RolesWithoutPools.Select(role => DisruptionBudgetRenderer.Render(role).Key)
                 .Concat(context.OwnedObjects(ResourceType.PodDisruptionBudgets));
             yield return context.Create(FollowUpAction.Update, "hold evictions while they are unsafe", budgets);
         }

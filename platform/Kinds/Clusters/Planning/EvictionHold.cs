@@ -41,7 +41,7 @@ public static class EvictionHold
             return rendered;
         var identity = new ClusterIdentity(cluster, uid);
         var role = identity.Roles.First(role => role.Label == rendered.Label(MetadataKeys.Role));
-        var held = DisruptionBudgetRenderer.Render(identity, role, isHeld: true);
+        var held = DisruptionBudgetRenderer.Render(role, isHeld: true);
         return HasLimitOf(live, held) ? held : rendered;
     }
 
@@ -51,10 +51,10 @@ public static class EvictionHold
         KafkaHealthView health
     )
     {
-        var rendered = DisruptionBudgetRenderer.Render(role.Identity, role);
+        var rendered = DisruptionBudgetRenderer.Render(role);
         if (observed.Find(rendered.Key) is not { } live)
             return null;
-        var held = DisruptionBudgetRenderer.Render(role.Identity, role, isHeld: true);
+        var held = DisruptionBudgetRenderer.Render(role, isHeld: true);
         var isHeld = HasLimitOf(live, held) && IsSetByGuard(live);
         var cluster = observed.FindIfObserved(ResourceKinds.ObjectOf(role.Identity.Cluster.Key));
         var isUnsafe = NodeShutdown.Of(cluster, observed).IsEvictionUnsafe(role, health);

@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
@@ -171,11 +172,8 @@ internal sealed class ClusterIdentity
     {
         for (var salt = 0; ; salt++)
         {
-            var text = Convert
-                .ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes($"{Namespace}/{Name}/{purpose}/{salt}")), 0, 16)
-                .TrimEnd('=')
-                .Replace('+', '-')
-                .Replace('/', '_');
+            var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{Namespace}/{Name}/{purpose}/{salt}"));
+            var text = Base64Url.EncodeToString(hash.AsSpan(0, 16));
             if (text[0] != '-')
                 return text;
         }

@@ -66,10 +66,10 @@ public static class ClusterRenderer
             .. ServiceRenderer.External(identity),
             .. IngressRenderer.Render(identity),
             .. RouteRenderer.Render(identity),
-            .. identity.RolesWithoutPools.Select(role => ServiceRenderer.Headless(identity, role)),
-            .. identity.RolesWithoutPools.Select(role => NetworkPolicyRenderer.Render(identity, role)),
-            .. identity.RolesWithoutPools.Select(role => DisruptionBudgetRenderer.Render(identity, role)),
-            .. identity.Roles.Select(role => StatefulSetRenderer.Render(identity, role)),
+            .. identity.RolesWithoutPools.Select(ServiceRenderer.Headless),
+            .. identity.RolesWithoutPools.Select(NetworkPolicyRenderer.Render),
+            .. identity.RolesWithoutPools.Select(role => DisruptionBudgetRenderer.Render(role)),
+            .. identity.Roles.Select(StatefulSetRenderer.Render),
         ];
     }
 }

@@ -20,18 +20,18 @@ internal static class DisruptionBudgetRenderer
     /// two fields exclude each other and may have different field managers.
     /// </summary>
     /// <param name="isHeld">Whether the budget allows no eviction.</param>
-    public static KubeObject Render(ClusterIdentity identity, NodeRoleView role, bool isHeld = false)
+    public static KubeObject Render(NodeRoleView role, bool isHeld = false)
     {
-        var selector = identity.Selector(role.Label);
+        var selector = role.Identity.Selector(role.Label);
         var maxUnavailable = isHeld ? 0 : MaxUnavailable(role);
         if (role.WithPools.Count() == 1 && !DetachedPods.OrdinalsOf(role).Any())
-            return Render(identity.Metadata(role.Name, role.Label), selector, maxUnavailable);
+            return Render(role.Identity.Metadata(role.Name, role.Label), selector, maxUnavailable);
         var spec = new V1PodDisruptionBudgetSpec
         {
             MinAvailable = CountNodes(role) - maxUnavailable,
             Selector = new V1LabelSelector { MatchLabels = selector },
         };
-        return Render(identity.Metadata($"{role.Name}-available", role.Label), spec);
+        return Render(role.Identity.Metadata($"{role.Name}-available", role.Label), spec);
     }
 
     /// <param name="selector">The labels of the pods.</param>

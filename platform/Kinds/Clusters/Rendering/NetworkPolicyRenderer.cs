@@ -16,8 +16,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 /// </summary>
 internal static class NetworkPolicyRenderer
 {
-    public static KubeObject Render(ClusterIdentity identity, NodeRoleView role) =>
-        Render(identity.Metadata(role.Name, role.Label), identity.Selector(role.Label), IngressRules(identity, role));
+    public static KubeObject Render(NodeRoleView role) =>
+        Render(role.Identity.Metadata(role.Name, role.Label), role.Identity.Selector(role.Label), IngressRules(role));
 
     /// <param name="selector">The labels of the pods.</param>
     /// <param name="rules">The allowed sources and ports.</param>
@@ -40,8 +40,9 @@ internal static class NetworkPolicyRenderer
             }
         );
 
-    private static IEnumerable<V1NetworkPolicyIngressRule> IngressRules(ClusterIdentity identity, NodeRoleView role)
+    private static IEnumerable<V1NetworkPolicyIngressRule> IngressRules(NodeRoleView role)
     {
+        var identity = role.Identity;
         var nodes = PodPeer(identity, null);
         var isMigrating = identity.Migration is { IsOver: false };
         if (role.IsZooKeeper)

@@ -18,18 +18,18 @@ internal static class PodRenderer
     /// </summary>
     private const long TerminationGraceSeconds = 600;
 
-    public static V1PodSpec Spec(ClusterIdentity identity, NodeRoleView role) =>
+    public static V1PodSpec Spec(NodeRoleView role) =>
         new()
         {
-            ServiceAccountName = identity.Name,
+            ServiceAccountName = role.Identity.Name,
             AutomountServiceAccountToken = false,
             EnableServiceLinks = false,
             TerminationGracePeriodSeconds = TerminationGraceSeconds,
             SecurityContext = PodSecurity.PodContext(),
-            Affinity = SpreadOverNodes(identity.Selector(role.Label)),
-            TopologySpreadConstraints = SpreadOverRacks(identity, role),
+            Affinity = SpreadOverNodes(role.Identity.Selector(role.Label)),
+            TopologySpreadConstraints = SpreadOverRacks(role),
             InitContainers = InitContainers(role),
-            Containers = [Container(identity, role)],
+            Containers = [Container(role)],
             Volumes = [.. Volumes(role), .. OAuthSettings.Volumes(role), .. PluginImages.Volumes(role.Plugins)],
         };
 
@@ -38,13 +38,13 @@ internal static class PodRenderer
             ? containers
             : null;
 
-    private static V1Container Container(ClusterIdentity identity, NodeRoleView role) =>
+    private static V1Container Container(NodeRoleView role) =>
         new()
         {
             Name = ReservedPodNames.Container,
-            Image = identity.Cluster.Spec.Image ?? $"apache/kafka:{identity.Cluster.Spec.Version}",
+            Image = role.Identity.Cluster.Spec.Image ?? $"apache/kafka:{role.Identity.Cluster.Spec.Version}",
             Command = ["/bin/sh", $"{ConfigFiles.Folder}/{ConfigFiles.StartFile}"],
-            Env = [.. Environment(identity, role)],
+            Env = [.. Environment(role)],
             Ports = [.. Ports(role)],
             Resources = Resources(role.Spec.Resources),
             StartupProbe = PodProbes.Startup(role),
@@ -54,51 +54,33 @@ internal static class PodRenderer
             VolumeMounts = [.. Mounts(role), .. OAuthSettings.Mounts(role), .. PluginImages.Mounts(role.Plugins)],
         };
 
-    private static IEnumerable<V1EnvVar> Environment(ClusterIdentity identity, NodeRoleView role)
+    private static IEnumerable<V1EnvVar> Environment(NodeRoleView role)
     {
-        yield return new V1EnvVar
-        {
-            Name = "POD_NAME",
-            ValueFrom = new V1EnvVarSource { FieldRef = new V1ObjectFieldSelector { FieldPath = "metadata.name" } },
-        };
-        yield return new V1EnvVar
-        {
-            Name = "NODE_ID_OFFSET",
-            Value = role.IdOffset.ToString(CultureInfo.InvariantCulture),
-        };
+        var identity = role.Identity;
+        yield return FieldVariable("POD_NAME", "metadata.name");
+        yield return Variable("NODE_ID_OFFSET", role.IdOffset.ToString(CultureInfo.InvariantCulture));
         if (role.JoinsQuorum && identity.ClusterId is { } clusterId)
         {
-            yield return new V1EnvVar { Name = "CLUSTER_ID", Value = clusterId };
-            yield return new V1EnvVar
-            {
-                Name = FormatArguments,
-                Value = role.IsVoter
-                    ? $"--initial-controllers {InitialVoters(identity, role)}"
-                    : "--no-initial-controllers",
-            };
+            yield return Variable("CLUSTER_ID", clusterId);
+            yield return Variable(
+                FormatArguments,
+                role.IsVoter ? $"--initial-controllers {InitialVoters(role)}" : "--no-initial-controllers"
+            );
         }
 
         if (role.IsBroker || role.IsVoter)
         {
-            yield return new V1EnvVar { Name = "FACTS", Value = string.Join(' ', role.RequiredRuntimeFiles) };
-            yield return new V1EnvVar { Name = "FACTS_STORE", Value = $"{role.DataFolders.First()}/facts" };
-            yield return new V1EnvVar
-            {
-                Name = "HOST_IP",
-                ValueFrom = new V1EnvVarSource { FieldRef = new V1ObjectFieldSelector { FieldPath = "status.hostIP" } },
-            };
+            yield return Variable("FACTS", string.Join(' ', role.RequiredRuntimeFiles));
+            yield return Variable("FACTS_STORE", $"{role.DataFolders.First()}/facts");
+            yield return FieldVariable("HOST_IP", "status.hostIP");
         }
 
-        yield return new V1EnvVar { Name = "LOG_DIR", Value = "/run/kafka" };
-        yield return new V1EnvVar
-        {
-            Name = "LOGGING_OPTIONS",
-            Value = NodeLogging.ForVersion(identity.Cluster.Spec.Version).Options,
-        };
+        yield return Variable("LOG_DIR", "/run/kafka");
+        yield return Variable("LOGGING_OPTIONS", NodeLogging.ForVersion(identity.Cluster.Spec.Version).Options);
         foreach (var variable in JmxExporter.Environment(identity.Cluster.Spec.Metrics))
             yield return variable;
         if (role.Spec.Jvm?.Heap is { } heap)
-            yield return new V1EnvVar { Name = "HEAP_OPTIONS", Value = HeapOptions(heap) };
+            yield return Variable("HEAP_OPTIONS", HeapOptions(heap));
         foreach (var variable in JvmArguments.Environment(role.Spec.Jvm))
             yield return variable;
     }
@@ -107,17 +89,15 @@ internal static class PodRenderer
     /// Returns the initial voters. The list does not grow beyond three controllers, so that adding more does not
     /// restart the running ones.
     /// </summary>
-    private static string InitialVoters(ClusterIdentity identity, NodeRoleView voters)
+    private static string InitialVoters(NodeRoleView voters)
     {
         var count = voters.IsBroker ? voters.VoterCount : Math.Min(voters.VoterCount, VoterChange.InitialVoterCount);
-        return string.Join(
-            ',',
-            Enumerable
-                .Range(0, count)
-                .Select(ordinal =>
-                    $"{voters.IdOffset + ordinal}@{voters.Host($"{voters.Name}-{ordinal}")}:{identity.ControllerListeners[0].Port}:{identity.DirectoryId(voters.IdOffset + ordinal)}"
-                )
-        );
+        var port = voters.Identity.ControllerListeners[0].Port;
+        var entries =
+            from ordinal in Enumerable.Range(0, count)
+            let id = voters.IdOffset + ordinal
+            select $"{id}@{voters.Host(voters.PodName(ordinal))}:{port}:{voters.Identity.DirectoryId(id)}";
+        return string.Join(',', entries);
     }
 
     internal static string HeapOptions(Quantity heap)
@@ -131,36 +111,16 @@ internal static class PodRenderer
         if (role.IsZooKeeper)
         {
             foreach (var port in ZooKeeperConfig.Ports)
-                yield return new V1ContainerPort
-                {
-                    Name = port.Name,
-                    ContainerPort = port.Number,
-                    Protocol = "TCP",
-                };
+                yield return Port(port.Name, port.Number);
         }
 
         foreach (var listener in role.InternalListeners)
-            yield return new V1ContainerPort
-            {
-                Name = listener.PortName,
-                ContainerPort = listener.Port,
-                Protocol = "TCP",
-            };
+            yield return Port(listener.PortName, listener.Port);
         foreach (var listener in role.ClientListeners)
-            yield return new V1ContainerPort
-            {
-                Name = listener.Spec.Name,
-                ContainerPort = listener.Spec.Port,
-                Protocol = "TCP",
-            };
+            yield return Port(listener.Spec.Name, listener.Spec.Port);
 
         if (role.ServesMetrics)
-            yield return new V1ContainerPort
-            {
-                Name = JmxExporter.PortName,
-                ContainerPort = JmxExporter.Port,
-                Protocol = "TCP",
-            };
+            yield return Port(JmxExporter.PortName, JmxExporter.Port);
     }
 
     public static V1ResourceRequirements? Resources(ComputeResources? resources) =>
@@ -208,8 +168,8 @@ internal static class PodRenderer
     /// actual rack, so uneven racks waste space but are safe. A node that cannot be scheduled because its rack is down
     /// or full would leave replicas offline. Zonal volumes pin a node to its zone anyway.
     /// </summary>
-    private static List<V1TopologySpreadConstraint>? SpreadOverRacks(ClusterIdentity identity, NodeRoleView role) =>
-        identity.Cluster.Spec.Rack is not { } rack
+    private static List<V1TopologySpreadConstraint>? SpreadOverRacks(NodeRoleView role) =>
+        role.Identity.Cluster.Spec.Rack is not { } rack
             ? null
             :
             [
@@ -256,27 +216,43 @@ internal static class PodRenderer
 
     private static IEnumerable<V1VolumeMount> Mounts(NodeRoleView role)
     {
-        yield return new V1VolumeMount { Name = "config", MountPath = ConfigFiles.Folder };
-        yield return new V1VolumeMount { Name = "run", MountPath = "/run/kafka" };
-        yield return new V1VolumeMount { Name = "tmp", MountPath = "/tmp" };
+        yield return Mount("config", ConfigFiles.Folder);
+        yield return Mount("run", "/run/kafka");
+        yield return Mount("tmp", "/tmp");
         if (role.HasCertificates)
-            yield return new V1VolumeMount
-            {
-                Name = "certificates",
-                MountPath = CertificatePaths.Folder,
-                ReadOnlyProperty = true,
-            };
+            yield return Mount("certificates", CertificatePaths.Folder, isReadOnly: true);
         if (!role.RequiredRuntimeFiles.IsEmpty)
-            yield return new V1VolumeMount { Name = "facts", MountPath = NodeRuntimeAnnotations.Folder };
+            yield return Mount("facts", NodeRuntimeAnnotations.Folder);
         if (role.Spec.Storage is null)
-            yield return new V1VolumeMount { Name = "data", MountPath = $"{NodeRoleView.DataPath}/data" };
+            yield return Mount("data", $"{NodeRoleView.DataPath}/data");
         foreach (var volume in role.MountedVolumes)
-            yield return new V1VolumeMount
-            {
-                Name = $"data-{volume.Id}",
-                MountPath = $"{NodeRoleView.DataPath}/data-{volume.Id}",
-            };
+            yield return Mount($"data-{volume.Id}", $"{NodeRoleView.DataPath}/data-{volume.Id}");
     }
+
+    private static V1EnvVar Variable(string name, string value) => new() { Name = name, Value = value };
+
+    private static V1EnvVar FieldVariable(string name, string path) =>
+        new()
+        {
+            Name = name,
+            ValueFrom = new V1EnvVarSource { FieldRef = new V1ObjectFieldSelector { FieldPath = path } },
+        };
+
+    private static V1ContainerPort Port(string name, int number) =>
+        new()
+        {
+            Name = name,
+            ContainerPort = number,
+            Protocol = "TCP",
+        };
+
+    private static V1VolumeMount Mount(string name, string path, bool? isReadOnly = null) =>
+        new()
+        {
+            Name = name,
+            MountPath = path,
+            ReadOnlyProperty = isReadOnly,
+        };
 
     private static V1DownwardAPIVolumeFile AnnotationFile(string file, string annotation) =>
         new()

@@ -19,9 +19,9 @@ internal static class ServiceRenderer
     /// Renders the headless Service. It gives each node a DNS name even before the node is ready, because nodes must
     /// reach each other while they start.
     /// </summary>
-    public static KubeObject Headless(ClusterIdentity identity, NodeRoleView role) =>
+    public static KubeObject Headless(NodeRoleView role) =>
         Service(
-            identity,
+            role.Identity,
             role.Name,
             role.Label,
             new V1ServiceSpec
@@ -29,7 +29,7 @@ internal static class ServiceRenderer
                 Type = ClusterIpType,
                 ClusterIP = "None",
                 PublishNotReadyAddresses = true,
-                Selector = HeadlessSelector.Of(identity.Selector(role.Label)),
+                Selector = HeadlessSelector.Of(role.Identity.Selector(role.Label)),
                 Ports = [.. Ports(role)],
             }
         );

@@ -14,10 +14,10 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 /// </summary>
 internal static class StatefulSetRenderer
 {
-    public static KubeObject Render(ClusterIdentity identity, NodeRoleView role) =>
-        PodOverrides.Add(RenderWithoutOverrides(identity, role), role.Spec.Template);
+    public static KubeObject Render(NodeRoleView role) =>
+        PodOverrides.Add(RenderWithoutOverrides(role), role.Spec.Template);
 
-    private static KubeObject RenderWithoutOverrides(ClusterIdentity identity, NodeRoleView role) =>
+    private static KubeObject RenderWithoutOverrides(NodeRoleView role) =>
         Rendered.Object(
             ResourceType.StatefulSets,
             new V1StatefulSet
@@ -30,28 +30,24 @@ internal static class StatefulSetRenderer
                     PodManagementPolicy = "Parallel",
                     UpdateStrategy = new V1StatefulSetUpdateStrategy { Type = "OnDelete" },
                     Selector = new V1LabelSelector { MatchLabels = role.Selector() },
-                    Template = new V1PodTemplateSpec
-                    {
-                        Metadata = PodMetadata(identity, role),
-                        Spec = PodRenderer.Spec(identity, role),
-                    },
+                    Template = new V1PodTemplateSpec { Metadata = PodMetadata(role), Spec = PodRenderer.Spec(role) },
                     VolumeClaimTemplates = PvcTemplates(role),
                 },
             }
         );
 
-    private static V1ObjectMeta PodMetadata(ClusterIdentity identity, NodeRoleView role)
+    private static V1ObjectMeta PodMetadata(NodeRoleView role)
     {
         var annotations = new Dictionary<string, string>(
-            role.ServesMetrics ? JmxExporter.Annotations(identity.Cluster.Spec.Metrics) : [],
+            role.ServesMetrics ? JmxExporter.Annotations(role.Identity.Cluster.Spec.Metrics) : [],
             StringComparer.Ordinal
         )
         {
-            [NodeAnnotations.Version] = identity.Cluster.Spec.Version,
+            [NodeAnnotations.Version] = role.Identity.Cluster.Spec.Version,
             [NodeAnnotations.ConfigHash] = ConfigHash(role),
         };
         if (!role.IsZooKeeper)
-            annotations[NodeAnnotations.Isolation] = identity.Cluster.Layout.Isolation.ToString();
+            annotations[NodeAnnotations.Isolation] = role.Identity.Cluster.Layout.Isolation.ToString();
         return new V1ObjectMeta { Labels = role.Labels(), Annotations = annotations };
     }
 

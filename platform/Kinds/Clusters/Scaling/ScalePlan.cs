@@ -100,10 +100,7 @@ internal sealed record ScalePlan(
     {
         var identity = new ClusterIdentity(cluster, live.Uid) { InterBrokerProtocol = live.Status.MetadataVersion };
         return from ids in scaling.Existing.Except(scaling.Desired).GroupBy(identity.RoleOf)
-            let statefulSet = VolumeExpansion.KeepTemplatesWhileFailing(
-                StatefulSetRenderer.Render(identity, ids.Key),
-                observed
-            )
+            let statefulSet = VolumeExpansion.KeepTemplatesWhileFailing(StatefulSetRenderer.Render(ids.Key), observed)
             select new ClusterEffect.EndBrokers(
                 [.. ids],
                 ChildDifference.Of(statefulSet, observed, cluster.Spec.DriftDetection).Desired
