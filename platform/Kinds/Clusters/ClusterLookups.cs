@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -10,6 +12,19 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
 internal static class ClusterLookups
 {
     public static ResourceKey? TryKey(this KafkaCluster cluster) => cluster.TryClusterKey(cluster.Metadata.Name);
+
+    /// <summary>Returns the object <c>CLUSTER-SUFFIX</c>, or null unless it has the cluster's label.</summary>
+    public static KubeObject? FindGenerated(
+        this KafkaCluster cluster,
+        ResourceType type,
+        string suffix,
+        ObservedState observed
+    )
+    {
+        var (name, @namespace) = (cluster.Metadata.Name, cluster.Metadata.Namespace);
+        var live = observed.FindIfObserved(new ObjectKey(type, @namespace, $"{name}-{suffix}"));
+        return live?.Label(MetadataKeys.Cluster) == name ? live : null;
+    }
 
     /// <summary>Returns the named cluster in the namespace of the resource.</summary>
     public static KafkaCluster? FindSiblingCluster(this IRelatedResources related, Resource resource, string name) =>

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 
@@ -15,16 +14,10 @@ public static class HostAddresses
     /// Text such as <c>InternalIP=10.0.0.4,ExternalIP=203.0.113.7</c>; empty if the node has no addresses.
     /// </returns>
     public static string Of(KubeObject? node) =>
-        node?.Status.Field("addresses") is { ValueKind: JsonValueKind.Array } addresses
-            ? string.Join(
-                ',',
-                addresses
-                    .EnumerateArray()
-                    .Select(address =>
-                        $"{address.GetProperty("type").GetString()}={address.GetProperty("address").GetString()}"
-                    )
-            )
-            : "";
+        string.Join(
+            ',',
+            (node?.Status.Field("addresses")).Items().Select(entry => $"{entry.Text("type")}={entry.Text("address")}")
+        );
 
     /// <summary>Returns the address at which clients of the listener reach the node.</summary>
     /// <param name="annotation">The value of the annotation; null while the pod does not have it.</param>

@@ -1,6 +1,5 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
@@ -30,13 +29,9 @@ public sealed record NodeDisk(string Pod, string? Pvc, string? Id)
             var pods = PodView.FindByRole(role, observed).ToList();
             foreach (var ordinal in role.Ordinals)
             {
-                var pod = $"{role.Name}-{ordinal}";
-                foreach (var pvc in storage.Volumes.Select(volume => $"{NodeRoleView.PvcTemplateName(volume)}-{pod}"))
-                    yield return new NodeDisk(
-                        pod,
-                        pvc,
-                        observed.Find(role.Identity.Key(ResourceType.PersistentVolumeClaims, pvc))?.Uid
-                    );
+                var pod = role.PodName(ordinal);
+                foreach (var pvc in storage.Volumes.Select(volume => role.PvcKey(volume.Id, ordinal)))
+                    yield return new NodeDisk(pod, pvc.Name, observed.Find(pvc)?.Uid);
                 // The metadata log of a broker with several volumes may have moved, which changes its directory.
                 var mayMove = !role.IsVoter && pods.Exists(view => view.Name == pod && view.Volumes.Count > 1);
                 var directory = DirectoryOf(pod, role.IdOffset + ordinal, quorum);

@@ -46,7 +46,7 @@ public static class LiveMigration
             : null;
 
         Storage? StorageOf(string role) =>
-            VolumeClaims.TemplatesOf(Find(cluster, ResourceType.StatefulSets, role, observed)).ToList()
+            VolumeClaims.TemplatesOf(cluster.FindGenerated(ResourceType.StatefulSets, role, observed)).ToList()
                 is { Count: > 0 } volumes
                 ? new Storage { Volumes = volumes }
                 : null;
@@ -55,10 +55,14 @@ public static class LiveMigration
     /// <summary>Returns the number of ZooKeeper servers that exist or are configured; 0 without an ensemble.</summary>
     internal static int CountServers(KafkaCluster cluster, ObservedState observed)
     {
-        var config = Find(cluster, ResourceType.ConfigMaps, "zookeeper-config", observed)
+        var config = cluster
+            .FindGenerated(ResourceType.ConfigMaps, "zookeeper-config", observed)
             ?.At("data", ZooKeeperConfig.File);
         return config?.GetString()?.Split('\n').Count(line => line.StartsWith("server.", StringComparison.Ordinal))
-            ?? Find(cluster, ResourceType.StatefulSets, "zookeeper", observed)?.At("spec", "replicas")?.GetInt32()
+            ?? cluster
+                .FindGenerated(ResourceType.StatefulSets, "zookeeper", observed)
+                ?.At("spec", "replicas")
+                ?.GetInt32()
             ?? 0;
     }
 
@@ -78,10 +82,10 @@ public static class LiveMigration
     {
         KubeObject?[] holders =
         [
-            Find(cluster, ResourceType.ConfigMaps, "brokers-config", observed),
-            Find(cluster, ResourceType.StatefulSets, "brokers", observed),
-            Find(cluster, ResourceType.ConfigMaps, "controllers-config", observed),
-            Find(cluster, ResourceType.StatefulSets, "controllers", observed),
+            cluster.FindGenerated(ResourceType.ConfigMaps, "brokers-config", observed),
+            cluster.FindGenerated(ResourceType.StatefulSets, "brokers", observed),
+            cluster.FindGenerated(ResourceType.ConfigMaps, "controllers-config", observed),
+            cluster.FindGenerated(ResourceType.StatefulSets, "controllers", observed),
         ];
         return holders
             .Select(holder => AnnotationJson.TryRead<MigrationRecord>(holder?.Annotation(MigrationRecord.Annotation)))
@@ -90,7 +94,7 @@ public static class LiveMigration
 
     internal static MigrationRecord? FindInRetainedVolumes(KafkaCluster cluster, ObservedState observed)
     {
-        if (Find(cluster, ResourceType.StatefulSets, "controllers", observed) is not null)
+        if (cluster.FindGenerated(ResourceType.StatefulSets, "controllers", observed) is not null)
             return null;
         var id = ObjectsOf(cluster, ResourceType.PersistentVolumeClaims, "controller", observed)
             .Where(pvc => !pvc.IsTerminating)
@@ -100,11 +104,4 @@ public static class LiveMigration
             ? null
             : new MigrationRecord(MigrationPhase.Completed, Step: 0, id, Servers: 0, Controllers: 0);
     }
-
-    private static KubeObject? Find(KafkaCluster cluster, ResourceType type, string suffix, ObservedState observed) =>
-        observed.FindIfObserved(new ObjectKey(type, cluster.Metadata.Namespace, $"{cluster.Metadata.Name}-{suffix}"))
-            is { } live
-        && live.Label(MetadataKeys.Cluster) == cluster.Metadata.Name
-            ? live
-            : null;
 }

@@ -1,12 +1,11 @@
-using System.Text.Json;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Migration;
 
@@ -28,8 +27,7 @@ public static class MigrationPlanning
     public static Effect ToWrite(KafkaCluster cluster, MigrationRecord record, KubeObject live, ObservedState observed)
     {
         var next = ClusterLayout.WithMigration(ClusterLayout.AddTo(cluster, observed), record, observed);
-        var identity = new ClusterIdentity(next, live.Uid);
-        var key = identity.Key(ResourceType.ConfigMaps, identity.Brokers.ConfigMapName);
+        var key = new ClusterIdentity(next, live.Uid).Brokers.ConfigMapKey;
         return ClusterObjects
             .Of(next, live.Uid, observed)
             .Outdated.Single(child => child.Desired.Key == key)

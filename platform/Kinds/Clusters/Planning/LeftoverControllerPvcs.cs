@@ -21,9 +21,7 @@ internal static class LeftoverControllerPvcs
             return [];
         var role = new ClusterIdentity(cluster, "").Voters;
         // While the StatefulSet has more replicas, its pods still use the PVCs.
-        return
-            observed.Find(role.Identity.Key(ResourceType.StatefulSets, role.Name))?.At("spec", "replicas")?.GetInt32()
-            != controllers.Replicas
+        return observed.Find(role.StatefulSetKey)?.At("spec", "replicas")?.GetInt32() != controllers.Replicas
             ? []
             : from pvc in observed.InNamespace(ResourceType.PersistentVolumeClaims, cluster.Metadata.Namespace)
             where pvc.Label(MetadataKeys.Cluster) == cluster.Metadata.Name && !pvc.IsTerminating

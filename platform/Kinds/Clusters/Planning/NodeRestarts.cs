@@ -30,7 +30,7 @@ internal static class NodeRestarts
         var reasonsByPod = ImmutableDictionary.CreateBuilder<string, ImmutableArray<string>>();
         foreach (var role in new ClusterIdentity(cluster, "").Roles)
         {
-            var key = new ObjectKey(ResourceType.StatefulSets, cluster.Metadata.Namespace, role.Name);
+            var key = role.StatefulSetKey;
             if (observed.Find(key) is not { } live)
                 continue;
             var fields = ChangedTemplateFields(children, key);

@@ -147,7 +147,7 @@ public static class SettingFiles
     }
 
     private static KubeObject? ConfigMapOf(NodeRoleView role, ObservedState observed) =>
-        observed.Find(role.Identity.Key(ResourceType.ConfigMaps, role.ConfigMapName));
+        observed.Find(role.ConfigMapKey);
 
     private static string[] Lines(KubeObject? configMap) =>
         configMap

@@ -80,11 +80,7 @@ public sealed record Teardown(
     /// too, and then there is nothing left to protect.
     /// </summary>
     private static bool HasRemainingObjects(KubeObject live, ObservedState observed) =>
-        observed
-            .OfType(ResourceType.StatefulSets)
-            .Values.Concat(observed.OfType(ResourceType.Pods).Values)
-            .Concat(observed.OfType(ResourceType.PersistentVolumeClaims).Values)
-            .Any(candidate =>
-                candidate.Key.Namespace == live.Key.Namespace && candidate.Label(MetadataKeys.Cluster) == live.Key.Name
-            );
+        new[] { ResourceType.StatefulSets, ResourceType.Pods, ResourceType.PersistentVolumeClaims }
+            .SelectMany(type => observed.InNamespace(type, live.Key.Namespace))
+            .Any(candidate => candidate.Label(MetadataKeys.Cluster) == live.Key.Name);
 }

@@ -64,13 +64,11 @@ internal static class VolumeExpansion
         if (
             rendered.Key.Type != ResourceType.StatefulSets
             || observed.Find(rendered.Key) is not { IsTerminating: false } live
-            || live.At("spec", "volumeClaimTemplates") is not { ValueKind: JsonValueKind.Array } liveTemplates
-            || rendered.At("spec", "volumeClaimTemplates") is not { ValueKind: JsonValueKind.Array } templates
         )
             return rendered;
         var kept = (
-            from desired in templates.EnumerateArray().Index()
-            join current in liveTemplates.EnumerateArray()
+            from desired in StatefulSetPods.TemplatesOf(rendered).Index()
+            join current in StatefulSetPods.TemplatesOf(live)
                 on StatefulSetPods.NameOf(desired.Item) equals StatefulSetPods.NameOf(current)
             where VolumeClaims.RequestOf(current) < VolumeClaims.RequestOf(desired.Item)
             select (desired.Index, Size: VolumeClaims.RequestOf(current))
@@ -86,14 +84,7 @@ internal static class VolumeExpansion
     private static ImmutableArray<PvcExpansion> OfVolume(NodeRoleView role, Volume volume, ObservedState observed)
     {
         var pvcs = role
-            .Ordinals.Select(ordinal =>
-                observed.Find(
-                    role.Identity.Key(
-                        ResourceType.PersistentVolumeClaims,
-                        $"{NodeRoleView.PvcTemplateName(volume)}-{role.Name}-{ordinal}"
-                    )
-                )
-            )
+            .Ordinals.Select(ordinal => observed.Find(role.PvcKey(volume.Id, ordinal)))
             .Where(pvc => pvc is { IsTerminating: false })
             .Select(pvc => Of(pvc!, volume.Size))
             .ToImmutableArray();
@@ -101,10 +92,8 @@ internal static class VolumeExpansion
     }
 
     private static bool IsTemplateSmaller(NodeRoleView role, Volume volume, ObservedState observed) =>
-        observed.Find(role.Identity.Key(ResourceType.StatefulSets, role.Name))?.At("spec", "volumeClaimTemplates")
-            is { ValueKind: JsonValueKind.Array } templates
-        && templates
-            .EnumerateArray()
+        StatefulSetPods
+            .TemplatesOf(observed.Find(role.StatefulSetKey))
             .Any(template =>
                 StatefulSetPods.NameOf(template) == NodeRoleView.PvcTemplateName(volume)
                 && VolumeClaims.RequestOf(template) < volume.Size

@@ -51,11 +51,11 @@ public sealed record CombinedNodes(int Voters)
     /// <returns>Null if neither their StatefulSet nor their ConfigMap exists.</returns>
     internal static int? CountLiveVoters(KafkaCluster cluster, ObservedState observed)
     {
-        var pod = Find(cluster, ResourceType.StatefulSets, "brokers", observed)?.At("spec", "template", "spec")
-            ?? Find(cluster, ResourceType.Pods, "brokers-0", observed)?.At("spec");
+        var pod = cluster.FindGenerated(ResourceType.StatefulSets, "brokers", observed)?.At("spec", "template", "spec")
+            ?? cluster.FindGenerated(ResourceType.Pods, "brokers-0", observed)?.At("spec");
         if (CountInitialVoters(pod) is { } count)
             return count;
-        if (Find(cluster, ResourceType.ConfigMaps, "brokers-config", observed) is not { } configMap)
+        if (cluster.FindGenerated(ResourceType.ConfigMaps, "brokers-config", observed) is not { } configMap)
             return null;
         return SettingFiles
             .SettingsIn(configMap)
@@ -84,20 +84,13 @@ public sealed record CombinedNodes(int Voters)
             : null;
 
     internal static KubeObject? FindControllers(KafkaCluster cluster, ObservedState observed) =>
-        Find(cluster, ResourceType.StatefulSets, "controllers", observed);
+        cluster.FindGenerated(ResourceType.StatefulSets, "controllers", observed);
 
     private static bool HasLeftQuorum(KubeObject? live) =>
         live?.Status.Voters?.All(id => id >= ClusterIdentity.ControllerIdOffset) == true;
 
     private static KubeObject? FindBrokerObject(KafkaCluster cluster, ObservedState observed) =>
-        Find(cluster, ResourceType.StatefulSets, "brokers", observed)
-        ?? Find(cluster, ResourceType.ConfigMaps, "brokers-config", observed)
-        ?? Find(cluster, ResourceType.Pods, "brokers-0", observed);
-
-    private static KubeObject? Find(KafkaCluster cluster, ResourceType type, string suffix, ObservedState observed) =>
-        observed.FindIfObserved(new ObjectKey(type, cluster.Metadata.Namespace, $"{cluster.Metadata.Name}-{suffix}"))
-            is { } live
-        && live.Label(MetadataKeys.Cluster) == cluster.Metadata.Name
-            ? live
-            : null;
+        cluster.FindGenerated(ResourceType.StatefulSets, "brokers", observed)
+        ?? cluster.FindGenerated(ResourceType.ConfigMaps, "brokers-config", observed)
+        ?? cluster.FindGenerated(ResourceType.Pods, "brokers-0", observed);
 }

@@ -23,7 +23,7 @@ public static class FormedQuorum
     internal static bool ProtectsEmptyControllers(KafkaCluster cluster, KubeObject live, ObservedState observed)
     {
         var voters = new ClusterIdentity(cluster, live.Uid).Voters;
-        var configMap = observed.Find(voters.Identity.Key(ResourceType.ConfigMaps, voters.ConfigMapName));
+        var configMap = observed.Find(voters.ConfigMapKey);
         return voters.Spec.Storage is null || configMap?.At("data", FileOf(live.Uid)) is not null;
     }
 
@@ -44,7 +44,7 @@ public static class FormedQuorum
                 || NodeSplit.FindsCombinedVolumes(cluster, observed);
         return
             hasFormed
-            && observed.Find(identity.Key(ResourceType.ConfigMaps, identity.Voters.ConfigMapName)) is { } configMap
+            && observed.Find(identity.Voters.ConfigMapKey) is { } configMap
             && configMap.At("data", FileOf(live.Uid)) is null
             ? configMap.ToApplyPatch(
                 "data",

@@ -40,9 +40,7 @@ public static class NodeSplit
         cluster.Layout.Combined is { Voters: 0 }
         && VoterChange.FindWritten(effect)?.Key is { } key
         && new ClusterIdentity(cluster, "").Brokers is var brokers
-        && (
-            key == brokers.StatefulSetKey || key == brokers.Identity.Key(ResourceType.ConfigMaps, brokers.ConfigMapName)
-        )
+        && (key == brokers.StatefulSetKey || key == brokers.ConfigMapKey)
         && CombinedNodes.CountLiveVoters(cluster, observed) > 0;
 
     /// <summary>Returns why the quorum cannot move as the spec demands, or null if it can.</summary>

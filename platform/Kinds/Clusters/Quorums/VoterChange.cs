@@ -18,7 +18,7 @@ public static class VoterChange
     /// <returns>Null if nothing must change, or if the voters are not known.</returns>
     internal static ClusterEffect.ChangeVoters? Plan(KafkaCluster cluster, KubeObject? live)
     {
-        if (DesiredVoters(cluster) is not { } desiredIds || ReportedVoters(live) is not { } voters)
+        if (DesiredVoters(cluster) is not { } desiredIds || live?.Status.Voters is not { } voters)
             return null;
         ImmutableArray<int> toAdd = [.. desiredIds.Except(voters)];
         ImmutableArray<int> toRemove = [.. voters.Except(desiredIds).OrderDescending()];
@@ -43,7 +43,7 @@ public static class VoterChange
             NodeSplit.EndsControllerRole(effect, ClusterLayout.AddPoolsTo(cluster, observed), observed)
             || (
                 cluster.Spec is { Controllers: { } controllers, Zookeeper: null }
-                && desired.Key == StatefulSetKey(cluster)
+                && desired.Key == new ClusterIdentity(cluster, "").Voters.StatefulSetKey
                 && observed.Find(desired.Key)?.At("spec", "replicas")?.GetInt32() > controllers.Replicas
             )
         );
@@ -75,9 +75,4 @@ public static class VoterChange
             Effect.ReplaceObject replace => replace.Desired,
             _ => null,
         };
-
-    private static ObjectKey StatefulSetKey(KafkaCluster cluster) =>
-        new(ResourceType.StatefulSets, cluster.Metadata.Namespace, new ClusterIdentity(cluster, "").Voters.Name);
-
-    private static ImmutableArray<int>? ReportedVoters(KubeObject? live) => live?.Status.Voters?.ToImmutableArray();
 }

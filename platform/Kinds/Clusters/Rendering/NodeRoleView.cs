@@ -25,6 +25,8 @@ internal sealed record NodeRoleView(ClusterIdentity Identity, string Label, stri
 
     public string ConfigMapName => $"{Name}-config";
 
+    public ObjectKey ConfigMapKey => Identity.Key(ResourceType.ConfigMaps, ConfigMapName);
+
     public ObjectKey StatefulSetKey => Identity.Key(ResourceType.StatefulSets, Name);
 
     /// <summary>The entry of <c>spec.brokerPools</c>; null for every other role.</summary>

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Status;
 
@@ -26,17 +25,14 @@ internal static class ListenerAddresses
         ];
 
     /// <summary>Returns the bootstrap address in the live status, or null if it has none.</summary>
-    public static string? Published(ListenerView listener, ObservedState observed)
-    {
-        var cluster = listener.Identity.Cluster.Metadata;
-        return observed
-            .FindIfObserved(new ObjectKey(ResourceKinds.Clusters, cluster.Namespace, cluster.Name))
+    public static string? Published(ListenerView listener, ObservedState observed) =>
+        listener
+            .Identity.Cluster.FindLiveIn(observed)
             ?.At("status", "listeners")
             .Items()
             .Where(entry => entry.Text("name") == listener.Spec.Name)
             .Select(entry => entry.Text("bootstrapServers"))
             .FirstOrDefault();
-    }
 
     /// <summary>Returns the problem of the first route that has one, or null.</summary>
     public static string? FindProblem(ListenerView listener, ObservedState observed) =>

@@ -40,16 +40,13 @@ internal static class PoolRecord
         if (removed.IsEmpty)
             return [];
         var identity = new ClusterIdentity(cluster with { Layout = new ClusterLayout { RemovedPools = removed } }, "");
-        var recorded = ScalingRecord.Of(FindLive(cluster, observed))?.All ?? [];
+        var recorded = ScalingRecord.Of(cluster.FindLiveIn(observed))?.All ?? [];
         return removed.RemoveAll(pool =>
         {
             var role = identity.BrokerRoles.First(role => role.Pool?.Name == pool.Name);
             return BrokerScaling.FindExisting(role, recorded, observed)?.Any() != true && !recorded.Any(role.OwnsId);
         });
     }
-
-    private static KubeObject? FindLive(KafkaCluster cluster, ObservedState observed) =>
-        observed.FindIfObserved(ResourceKinds.ObjectOf(cluster.Key));
 
     private static IEnumerable<BrokerPoolSpec> FindIn(ResourceType type, KafkaCluster cluster, ObservedState observed)
     {
@@ -60,7 +57,7 @@ internal static class PoolRecord
             if (
                 generated.Annotation(Annotation) is { } json
                 && generated.Label(MetadataKeys.Cluster) == cluster.Metadata.Name
-                && (FindLive(cluster, observed) is not { } live || generated.IsOwnedBy(live.Uid))
+                && (cluster.FindLiveIn(observed) is not { } live || generated.IsOwnedBy(live.Uid))
                 && AnnotationJson.TryRead<BrokerPoolSpec>(json) is { Name.Length: > 0 } pool
             )
                 yield return Reduce(pool, type);

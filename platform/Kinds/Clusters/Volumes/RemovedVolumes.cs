@@ -124,5 +124,5 @@ internal sealed record RemovedVolumes(IReadOnlyList<Volume> Retiring, IReadOnlyL
         select pvc;
 
     private static KubeObject? ConfigMapOf(NodeRoleView role, ObservedState observed) =>
-        observed.FindIfObserved(role.Identity.Key(ResourceType.ConfigMaps, role.ConfigMapName));
+        observed.FindIfObserved(role.ConfigMapKey);
 }

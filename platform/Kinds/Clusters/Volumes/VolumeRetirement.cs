@@ -4,7 +4,6 @@ using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -26,9 +25,7 @@ public static class VolumeRetirement
         var role = new ClusterIdentity(released, "").Roles.First(role => role.Name == effect.StatefulSet);
         return ClusterObjects
             .Of(released, observed.Find(ResourceKinds.ObjectOf(cluster.Key))!.Uid, observed)
-            .Outdated.First(child =>
-                child.Desired.Key == role.Identity.Key(ResourceType.ConfigMaps, role.ConfigMapName)
-            )
+            .Outdated.First(child => child.Desired.Key == role.ConfigMapKey)
             .ToEffect();
     }
 
