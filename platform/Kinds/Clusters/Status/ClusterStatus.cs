@@ -237,43 +237,27 @@ public static class ClusterStatus
             return new Health.Retrying(PendingSettings.Reason, Message) { IsRetryPending = true };
         }
 
-        if (FindPhasedWork(cluster, observed) is { } phased)
+        var work = FindPhasedWork(cluster, observed) ?? (areReady ? FindPendingWork(cluster, live, observed) : null);
+        if (areReady && work is null)
         {
-            return FindTrueCondition(cluster, live, "Stalled") is { } failure
-                ? new Health.Stalled(failure.Reason, failure.MessageWithoutPods())
-                : phased;
+            var clauses = DescribeVersionMismatch(cluster, nodes) + DescribeRouteProblem(cluster, observed);
+            return new Health.Ready("AllNodesReady", $"{CountReady(nodes)} nodes are ready{clauses}");
         }
 
-        if (
-            areReady
-            && live.Annotation(MetadataKeys.Scaling) is null
-            && FindPendingWork(cluster, live, observed) is { } work
-        )
+        if (FindTrueCondition(cluster, live, "Stalled") is { } stalled)
+            return new Health.Stalled(stalled.Reason, stalled.MessageWithoutPods());
+        if (work is not null)
+            return work;
+        if (areObjectsApplied)
         {
-            return FindTrueCondition(cluster, live, "Stalled") is { } failed
-                ? new Health.Stalled(failed.Reason, failed.MessageWithoutPods())
-                : new Health.Progressing(ReconcileProgress.NotMadeYet, work);
-        }
-
-        return areReady && live.Annotation(MetadataKeys.Scaling) is null
-                ? new Health.Ready(
-                    "AllNodesReady",
-                    $"{CountReady(nodes)} nodes are ready{DescribeVersionMismatch(cluster, nodes)}"
-                        + DescribeRouteProblem(cluster, observed)
-                )
-            : FindTrueCondition(cluster, live, "Stalled") is { } stalled
-                ? new Health.Stalled(stalled.Reason, stalled.MessageWithoutPods())
-            : areReady
-                ? new Health.Progressing(
-                    PartitionsMoving,
-                    "partitions are being reassigned because brokers were added or removed"
-                )
-            : areObjectsApplied
-            && (nodes.Roles.All(role => role.IsCurrent) || HasOutdatedObjects(cluster, live, observed))
+            return nodes.Roles.All(role => role.IsCurrent) || HasOutdatedObjects(cluster, live, observed)
                 ? new Health.Progressing(ReconcileProgress.NodesNotReady, DescribeUnreadyNodes(nodes))
-            : areObjectsApplied ? new Health.Progressing(NodesOutdated, "a rolling restart is in progress")
-            : VolumeExpansion.Of(cluster, observed) is var pvcs && pvcs.Any(pvc => !pvc.IsExpanded)
-                ? new Health.Progressing("VolumesGrowing", VolumeExpansion.Describe(pvcs))
+                : new Health.Progressing(NodesOutdated, "a rolling restart is in progress");
+        }
+
+        var pvcs = VolumeExpansion.Of(cluster, observed);
+        return pvcs.Any(pvc => !pvc.IsExpanded)
+            ? new Health.Progressing("VolumesGrowing", VolumeExpansion.Describe(pvcs))
             : new Health.Progressing("ObjectsOutdated", "the generated objects do not match the spec yet");
     }
 
@@ -303,16 +287,19 @@ public static class ClusterStatus
     /// active until a worker adopts it, so until then the desired objects are unknown and the result is false.
     /// </summary>
     private static bool HasOutdatedObjects(KafkaCluster cluster, KubeObject live, ObservedState observed) =>
-        (UnmanagedResources.IsAdopted(live) || !HasOtherSpecManagers(live))
-        && !ClusterObjects.Of(cluster, live.Uid, observed).AreUpToDate;
+        IsSpecActive(live) && !ClusterObjects.Of(cluster, live.Uid, observed).AreUpToDate;
 
     /// <summary>Describes the work that is left although all nodes are ready; null if there is none.</summary>
-    private static string? FindPendingWork(KafkaCluster cluster, KubeObject live, ObservedState observed) =>
-        AwaitsRuntimeSettings(cluster, live, observed) ? "the quotas or log levels are not set yet"
-        : InternalTopics.Plan(cluster, live) is not null
-        && (UnmanagedResources.IsAdopted(live) || !HasOtherSpecManagers(live))
-            ? "Kafka's internal topics are not replicated as configured yet"
-        : null;
+    private static Health.Progressing? FindPendingWork(KafkaCluster cluster, KubeObject live, ObservedState observed)
+    {
+        if (live.Annotation(MetadataKeys.Scaling) is not null)
+            return new(PartitionsMoving, "partitions are being reassigned because brokers were added or removed");
+        if (AwaitsRuntimeSettings(cluster, live, observed))
+            return new(ReconcileProgress.NotMadeYet, "the quotas or log levels are not set yet");
+        return InternalTopics.Plan(cluster, live) is not null && IsSpecActive(live)
+            ? new(ReconcileProgress.NotMadeYet, "Kafka's internal topics are not replicated as configured yet")
+            : null;
+    }
 
     /// <summary>
     /// Returns whether Kafka has yet to confirm the quotas or log levels of the active spec. A pod that starts after
@@ -325,7 +312,10 @@ public static class ClusterStatus
                 !WereObjectsApplied(cluster, live)
                 && NodeLogLevels.Of(cluster, observed).Any(node => node.Desired.IsDue)
             )
-        ) && (UnmanagedResources.IsAdopted(live) || !HasOtherSpecManagers(live));
+        ) && IsSpecActive(live);
+
+    private static bool IsSpecActive(KubeObject live) =>
+        UnmanagedResources.IsAdopted(live) || !HasOtherSpecManagers(live);
 
     private static bool HasOtherSpecManagers(KubeObject live) =>
         live.At("metadata", "managedFields") is { } entries
