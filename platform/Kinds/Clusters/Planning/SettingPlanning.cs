@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Text.Json;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 
@@ -37,7 +37,8 @@ internal static class SettingPlanning
         ObservedState observed
     )
     {
-        var brokers = BrokerSettingsOf(cluster, uid, observed) ?? NoBrokers;
+        var brokers = BrokerSettingsOf(cluster, uid, observed)
+            ?? ImmutableSortedDictionary<int, ImmutableSortedDictionary<string, BrokerSetting>>.Empty;
         var settings = cluster.Settings();
         var removed =
             from definition in DynamicSettings.Of(cluster.VersionOrNewest())
@@ -57,16 +58,9 @@ internal static class SettingPlanning
     }
 
     public static IEnumerable<FieldDelta> Deltas(ClusterEffect.Reconfigure? effect) =>
-        effect is null
-            ? []
-            : effect.Changes.Select(change => new FieldDelta(
-                change.Broker is { } id ? $"kafka.brokers[{id}].config[{change.Name}]" : $"kafka.config[{change.Name}]",
-                ToJson(change.Before),
-                ToJson(change.After)
-            ));
-
-    private static ImmutableSortedDictionary<int, ImmutableSortedDictionary<string, BrokerSetting>> NoBrokers { get; } =
-        ImmutableSortedDictionary<int, ImmutableSortedDictionary<string, BrokerSetting>>.Empty;
+        from change in effect?.Changes ?? []
+        let scope = change.Broker is { } id ? $"kafka.brokers[{id}]" : "kafka"
+        select Comparison.Delta($"{scope}.config[{change.Name}]", change.Before, change.After);
 
     private static ImmutableSortedDictionary<int, ImmutableSortedDictionary<string, BrokerSetting>>? BrokerSettingsOf(
         KafkaCluster cluster,
@@ -92,30 +86,18 @@ internal static class SettingPlanning
             var entries = brokers
                 .Select(broker => (broker.Key, broker.Value.GetValueOrDefault(definition.Name, BrokerSetting.None)))
                 .ToList();
-            foreach (
-                var change in entries.SelectMany(entry =>
-                    PlanPerBrokerChange(definition, target, entry.Key, entry.Item2)
-                )
-            )
-                yield return change;
+            // A per-broker override can only come from a manual change. An override with the right value is harmless
+            // and is kept.
+            foreach (var (broker, setting) in entries)
+            {
+                if (setting.PerBroker is { } value && !DynamicSettings.AreEquivalent(definition, value, target))
+                    yield return new SettingChange(broker, definition.Name, value, null, null);
+            }
+
             if (PlanClusterWideChange(definition, target, [.. entries.Select(entry => entry.Item2)]) is { } clusterWide)
                 yield return clusterWide;
         }
     }
-
-    /// <summary>
-    /// Removes a per-broker override, which can only come from a manual change. An override with the right value is
-    /// harmless and is kept.
-    /// </summary>
-    private static IEnumerable<SettingChange> PlanPerBrokerChange(
-        SettingDefinition definition,
-        string? target,
-        int broker,
-        BrokerSetting setting
-    ) =>
-        setting.PerBroker is { } perBroker && !DynamicSettings.AreEquivalent(definition, perBroker, target)
-            ? [new SettingChange(broker, definition.Name, perBroker, null, null)]
-            : [];
 
     private static SettingChange? PlanClusterWideChange(
         SettingDefinition definition,
@@ -192,7 +174,4 @@ internal static class SettingPlanning
             : targetCount < min ? $"{min}"
             : finalValue;
     }
-
-    private static JsonElement? ToJson(string? value) =>
-        value is null ? null : JsonSerializer.SerializeToElement(value);
 }
