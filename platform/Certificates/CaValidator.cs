@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Platform.Certificates;
 
 /// <summary>Validates that a certificate and a key form a usable CA, and reports every problem. Pure.</summary>
@@ -14,14 +12,11 @@ internal static class CaValidator
     public const string NotYetValidCode = "CERT-008";
 
     public static IEnumerable<CertificateProblem> Validate(
-        ImmutableArray<Certificate> certificates,
+        Certificate certificate,
         PrivateKeyPem? key,
         DateTimeOffset now,
         string fileName
-    ) =>
-        certificates is [var certificate, ..]
-            ? CheckKey(certificate, key, fileName).Concat(CheckCertificate(certificate, now))
-            : [];
+    ) => CheckKey(certificate, key, fileName).Concat(CheckCertificate(certificate, now));
 
     private static IEnumerable<CertificateProblem> CheckKey(
         Certificate certificate,

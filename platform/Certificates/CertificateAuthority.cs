@@ -63,33 +63,26 @@ public sealed class CertificateAuthority
         string fileName = "ca"
     )
     {
-        var (parsed, problems) = (ImmutableArray<Certificate>.Empty, ImmutableArray<CertificateProblem>.Empty);
+        ImmutableArray<Certificate> parsed;
         try
         {
             parsed = Certificate.ReadAll(certificates ?? "");
         }
         catch (CryptographicException)
         {
-            problems =
-            [
-                new CertificateProblem(
-                    "CERT-001",
-                    $"{fileName}.crt contains a PEM block that is not a valid certificate: "
-                        + "provide the certificates in PEM format"
-                ),
-            ];
+            return Unreadable(
+                "contains a PEM block that is not a valid certificate: provide the certificates in PEM format"
+            );
         }
 
-        problems =
-        [
-            .. problems,
-            .. parsed.IsEmpty && problems.IsEmpty
-                ? [new CertificateProblem("CERT-001", $"{fileName}.crt contains no certificate in PEM format")]
-                : CaValidator.Validate(parsed, key, now, fileName),
-        ];
+        if (parsed.IsEmpty)
+            return Unreadable("contains no certificate in PEM format");
+        ImmutableArray<CertificateProblem> problems = [.. CaValidator.Validate(parsed[0], key, now, fileName)];
         return problems.IsEmpty
             ? new CaReadResult.Usable(new CertificateAuthority(parsed, key!))
             : new CaReadResult.Unusable(problems, parsed);
+
+        CaReadResult.Unusable Unreadable(string problem) => new([new("CERT-001", $"{fileName}.crt {problem}")], []);
     }
 
     /// <summary>

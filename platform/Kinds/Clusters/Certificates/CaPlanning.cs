@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
@@ -7,22 +6,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 internal static class CaPlanning
 {
     /// <param name="isLoaded">Whether every node has loaded its current certificate and truststore.</param>
-    public static (CertificateStep? Step, ImmutableArray<CertificateProblem> Problems) Next(
-        CaKind kind,
-        DesiredCertificates desired,
-        CertificateState state,
-        bool isLoaded,
-        DateTimeOffset now
-    )
-    {
-        var live = state.Of(kind);
-        return (
-            Step(kind, desired, state, isLoaded, now),
-            [.. CheckUserProvidedCa(kind, desired, live), .. CheckCurrentCa(kind, desired, live)]
-        );
-    }
-
-    private static CertificateStep? Step(
+    public static CertificateStep? Next(
         CaKind kind,
         DesiredCertificates desired,
         CertificateState state,
@@ -52,6 +36,9 @@ internal static class CaPlanning
             ? new CertificateStep.ForgetRequest(kind)
             : null;
     }
+
+    public static IEnumerable<CertificateProblem> Problems(CaKind kind, DesiredCertificates desired, LiveCa live) =>
+        [.. CheckUserProvidedCa(kind, desired, live), .. CheckCurrentCa(kind, desired, live)];
 
     private static CertificateStep.MakeAuthority? PlanFirstCa(CaKind kind, DesiredCertificates desired, LiveCa live) =>
         live.UserProvided switch

@@ -34,18 +34,15 @@ public sealed record CertificatePlan(
         // While the cluster CA's key is lost, nodes keep their certificates, so a served certificate does not prove
         // that the node has loaded a new clients truststore.
         var isClientsTrustLoaded = isLoaded && state.Cluster.OrphanedCertificates.IsEmpty;
-        var caPlans = new[]
-        {
-            CaPlanning.Next(CaKind.Cluster, desired, state, isLoaded, now),
-            CaPlanning.Next(CaKind.Clients, desired, state, isClientsTrustLoaded, now),
-        };
         return new CertificatePlan(
-            caPlans.Select(caPlan => caPlan.Step).FirstOrDefault(step => step is not null)
+            CaPlanning.Next(CaKind.Cluster, desired, state, isLoaded, now)
+                ?? CaPlanning.Next(CaKind.Clients, desired, state, isClientsTrustLoaded, now)
                 ?? LeafPlanning.Next(desired, state, now)
                 ?? NodeTrust.Next(desired, state, now)
                 ?? ListenerCertificates.Next(desired, state),
             [
-                .. caPlans.SelectMany(caPlan => caPlan.Problems),
+                .. CaPlanning.Problems(CaKind.Cluster, desired, state.Cluster),
+                .. CaPlanning.Problems(CaKind.Clients, desired, state.Clients),
                 .. ListenerCertificates.Problems(desired, state),
                 .. NodeTrust.Problems(desired, state),
             ],

@@ -70,10 +70,8 @@ internal static class ListenerCertificates
     public static string? DescribeMissing(DesiredCertificates desired, CertificateState state) =>
         (
             from nodes in desired.Nodes
-            from name in nodes.Listeners.Keys.Except(
-                Effective(nodes, state).Select(listener => listener.Key),
-                StringComparer.Ordinal
-            )
+            from name in nodes.Listeners.Keys
+            where !Effective(nodes, state).Any(listener => listener.Key == name)
             select $"the certificate of listener {name} in Secret {nodes.Listeners[name].SecretName}"
         ).FirstOrDefault();
 
