@@ -50,6 +50,9 @@ public static class MoveThrottle
     public static long? ReplacementLimit(RebalancePolicy policy) =>
         policy.ReplacementBytesPerSecond?.Value is > 0 and var rate ? (long)Math.Min(rate, MaxRateLimit) : null;
 
+    public static ImmutableArray<string> TopicsOf(KafkaPlacementView view) =>
+        [.. view.Partitions.Select(placed => placed.Partition.Topic).Distinct(StringComparer.Ordinal)];
+
     /// <summary>Returns the brokers that have a throttled replica of a topic which is not in sync.</summary>
     public static IEnumerable<int> FindCatchingUp(TopicView topic)
     {

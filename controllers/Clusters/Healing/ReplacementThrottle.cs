@@ -1,8 +1,8 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Controllers.Clusters.Healing;
@@ -16,11 +16,11 @@ internal sealed class ReplacementThrottle(IKafkaAdminProvider kafka)
     /// <summary>Returns the brokers that have a throttled replica which is not in sync.</summary>
     public static async Task<HashSet<int>> FindCatchingUpAsync(
         IKafkaAdmin admin,
-        ImmutableArray<string> topics,
+        KafkaPlacementView view,
         CancellationToken cancellationToken
     ) =>
         [
-            .. (await admin.DescribeTopicsAsync(topics, cancellationToken)).Values.SelectMany(
+            .. (await admin.DescribeTopicsAsync(MoveThrottle.TopicsOf(view), cancellationToken)).Values.SelectMany(
                 MoveThrottle.FindCatchingUp
             ),
         ];

@@ -39,10 +39,7 @@ internal sealed class ReplacementThrottleLoop(IKafkaAdminProvider kafka, ILogger
                 || await admin.DescribePlacementAsync(cancellationToken) is not { IsMoving: false } view
             )
                 return LoopResult.Done;
-            var topics = view
-                .Partitions.Select(placement => placement.Partition.Topic)
-                .Distinct(StringComparer.Ordinal);
-            var replaced = await ReplacementThrottle.FindCatchingUpAsync(admin, [.. topics], cancellationToken);
+            var replaced = await ReplacementThrottle.FindCatchingUpAsync(admin, view, cancellationToken);
             await throttle.SetRatesAsync(LimitOf(item.Live)!.Value, replaced.Contains, cancellationToken);
         }
         catch (ServerApiException failure)

@@ -7,7 +7,6 @@ using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -110,17 +109,9 @@ internal sealed class BrokerDrainStep(
     )
     {
         var placement = run.Observed.Placements[run.Cluster.Key];
-
         var throttle = run.Mover?.Throttle ?? new ReplicaThrottle(kafka.For(run.Cluster.Key));
         return placement.Reassignments.IsEmpty
-            ? throttle.RemoveAsync(
-                [
-                    .. placement
-                        .Partitions.Select(partition => partition.Partition.Topic)
-                        .Distinct(StringComparer.Ordinal),
-                ],
-                cancellationToken
-            )
+            ? throttle.RemoveAsync(MoveThrottle.TopicsOf(placement), cancellationToken)
             : throttle.RemoveRatesAsync(leaving, cancellationToken);
     }
 

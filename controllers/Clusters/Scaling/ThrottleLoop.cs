@@ -1,8 +1,8 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -64,18 +64,14 @@ internal sealed class ThrottleLoop(IKafkaAdminProvider kafka, ILogger<ThrottleLo
             var view = await admin.DescribePlacementAsync(cancellationToken);
             if (view.IsMoving)
                 return false;
-            ImmutableArray<string> topics =
-            [
-                .. view.Partitions.Select(placement => placement.Partition.Topic).Distinct(StringComparer.Ordinal),
-            ];
             if (
                 limitsReplacements
-                && (await ReplacementThrottle.FindCatchingUpAsync(admin, topics, cancellationToken)).Count > 0
+                && (await ReplacementThrottle.FindCatchingUpAsync(admin, view, cancellationToken)).Count > 0
             )
                 return false;
             if (!wasIdle)
                 return true;
-            await throttle.RemoveAsync(topics, cancellationToken);
+            await throttle.RemoveAsync(MoveThrottle.TopicsOf(view), cancellationToken);
             await LogDirThrottle.SetAsync(admin, bytesPerSecond: null, cancellationToken);
             logger.ThrottleRemoved(cluster);
             return false;
