@@ -9,9 +9,7 @@ public static class SecretText
     /// <returns>Null if the entry is missing or is not valid base64.</returns>
     public static string? Read(KubeObject? secret, string file)
     {
-        var encoded = secret?.At("data", file) is { ValueKind: System.Text.Json.JsonValueKind.String } value
-            ? value.GetString()
-            : null;
+        var encoded = secret?.At("data")?.Text(file);
         var bytes = new byte[encoded?.Length ?? 0];
         return encoded is not null && Convert.TryFromBase64String(encoded, bytes, out var length)
             ? Encoding.UTF8.GetString(bytes, 0, length)

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
@@ -55,6 +54,5 @@ public static class SlaHistoryConfigMap
         return StateConfigMap.Render(KeyOf(owner), (owner, cluster.Uid), data, stored, labels);
     }
 
-    private static string? ValueOf(KubeObject? configMap, string key) =>
-        configMap?.At("data", key) is { ValueKind: JsonValueKind.String } value ? value.GetString() : null;
+    private static string? ValueOf(KubeObject? configMap, string key) => configMap?.At("data")?.Text(key);
 }

@@ -53,18 +53,13 @@ internal static class ClusterGuards
     {
         if (pvcs.FirstOrDefault(pvc => pvc.NeedsResizeRequest && CannotExpand(pvc, observed)) is not { } notExpandable)
             return null;
-        return notExpandable.StorageClass is { } name
-            ? new BlockReason(
-                "VolumesCannotGrow",
-                $"storage class {name} does not allow volume expansion ({notExpandable}): "
-                    + "set allowVolumeExpansion: true on the class if its driver supports it, or revert the change "
-                    + "to spec.*.storage"
-            )
-            : new BlockReason(
-                "VolumesCannotGrow",
-                $"PVC {notExpandable.Pvc.Name} has no storage class, so it cannot be expanded; "
-                    + "revert the change to spec.*.storage"
-            );
+        var problem = notExpandable.StorageClass is { } name
+            ? $"storage class {name} does not allow volume expansion ({notExpandable}): "
+                + "set allowVolumeExpansion: true on the class if its driver supports it, or revert the change "
+                + "to spec.*.storage"
+            : $"PVC {notExpandable.Pvc.Name} has no storage class, so it cannot be expanded; "
+                + "revert the change to spec.*.storage";
+        return new BlockReason("VolumesCannotGrow", problem);
     }
 
     private static bool CannotExpand(PvcExpansion pvc, ObservedState observed) =>

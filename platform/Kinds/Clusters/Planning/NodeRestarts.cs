@@ -109,16 +109,13 @@ internal static class NodeRestarts
     /// Returns the state in which the Services have the node ports that the change sets. A broker advertises the port
     /// of its Service, so it must restart for a new one.
     /// </summary>
-    private static ObservedState WithPlannedNodePorts(ImmutableArray<ChildDifference> children, ObservedState observed)
-    {
-        var changed = children
+    private static ObservedState WithPlannedNodePorts(
+        ImmutableArray<ChildDifference> children,
+        ObservedState observed
+    ) =>
+        children
             .Where(child => child.Desired.Key.Type == ResourceType.Services && child.Deltas.Any(SetsNodePort))
-            .ToDictionary(child => child.Desired.Key, child => child.Desired);
-        if (changed.Count == 0)
-            return observed;
-        var services = observed.OfType(ResourceType.Services).SetItems(changed);
-        return observed with { Objects = observed.Objects.SetItem(ResourceType.Services, services) };
-    }
+            .Aggregate(observed, (planned, child) => planned.With(child.Desired));
 
     private static bool SetsNodePort(FieldDelta delta) =>
         delta.After is not null && delta.Path.EndsWith(".nodePort", StringComparison.Ordinal);

@@ -20,19 +20,15 @@ internal static class IngressRenderer
         where listener.Spec.Type is ListenerType.Ingress
         from endpoint in listener.Endpoints
         where endpoint.Host is not null // The rules require every host.
-        select Ingress(listener, endpoint.Name, endpoint.Host!, endpoint.Annotations);
+        select Ingress(endpoint);
 
-    private static KubeObject Ingress(
-        ListenerView listener,
-        string name,
-        string host,
-        Dictionary<string, string> annotations
-    )
+    private static KubeObject Ingress(ListenerEndpoint endpoint)
     {
-        var metadata = listener.Identity.Metadata(name, listener.Identity.Brokers.Label);
-        metadata.Annotations = annotations;
+        var listener = endpoint.Listener;
+        var metadata = listener.Identity.Metadata(endpoint.Name, listener.Identity.Brokers.Label);
+        metadata.Annotations = endpoint.Annotations;
         metadata.Annotations.TryAdd(PassthroughAnnotation, "true");
-        return Render(metadata, listener.Spec.External?.Class, host, hasTls: true, listener.Spec.Port);
+        return Render(metadata, listener.Spec.External?.Class, endpoint.Host!, hasTls: true, listener.Spec.Port);
     }
 
     /// <summary>Renders an Ingress that routes all traffic for the host to the Service with the same name.</summary>

@@ -113,14 +113,10 @@ internal static class NetworkPolicyRenderer
     /// <summary>Returns the ports that sidecars declare, such as a metrics port.</summary>
     public static IEnumerable<int> SidecarPorts(PodTemplate? template) =>
         from container in template?.Sidecars ?? []
-        where container.Json.TryGetProperty("ports", out var ports) && ports.ValueKind == JsonValueKind.Array
-        from port in container.Json.GetProperty("ports").EnumerateArray()
-        where
-            port.ValueKind == JsonValueKind.Object
-            && port.TryGetProperty("containerPort", out var number)
-            && number.ValueKind == JsonValueKind.Number
-        where port.GetProperty("containerPort").TryGetInt32(out _)
-        select port.GetProperty("containerPort").GetInt32();
+        from port in container.Json.At("ports").Items()
+        let number = port.At("containerPort")
+        where number is { ValueKind: JsonValueKind.Number } && number.Value.TryGetInt32(out _)
+        select number.Value.GetInt32();
 
     public static V1NetworkPolicyPeer Peer(NetworkPolicyPeer peer) =>
         new()

@@ -21,8 +21,7 @@ internal static class RouteRenderer
     {
         var identity = endpoint.Listener.Identity;
         var metadata = identity.Metadata(endpoint.Name, identity.Brokers.Label);
-        var annotations = new Dictionary<string, string>(endpoint.Annotations, StringComparer.Ordinal);
-        metadata.Annotations = annotations.Count > 0 ? annotations : null;
+        metadata.Annotations = endpoint.Annotations.Count > 0 ? endpoint.Annotations : null;
         var spec = type == ResourceType.Routes ? RouteSpec(endpoint) : TlsRouteSpec(endpoint);
         return Rendered.Object(
             type,

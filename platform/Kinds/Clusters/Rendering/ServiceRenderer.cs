@@ -94,18 +94,12 @@ internal static class ServiceRenderer
 
     // A client connects to a specific broker because Kafka's metadata names it, so Kafka, not the readiness probe,
     // decides whether the broker is available.
-    private static KubeObject Broker(ListenerView listener, int id) =>
-        External(
-            listener.Broker(id),
-            new Dictionary<string, string>(
-                listener.Identity.Selector(listener.Identity.Brokers.Label),
-                StringComparer.Ordinal
-            )
-            {
-                ["statefulset.kubernetes.io/pod-name"] = listener.Identity.PodOf(id),
-            },
-            publishNotReadyAddresses: true
-        );
+    private static KubeObject Broker(ListenerView listener, int id)
+    {
+        var selector = listener.Identity.Selector(listener.Identity.Brokers.Label);
+        selector["statefulset.kubernetes.io/pod-name"] = listener.Identity.PodOf(id);
+        return External(listener.Broker(id), selector, publishNotReadyAddresses: true);
+    }
 
     private static KubeObject External(
         ListenerEndpoint endpoint,
