@@ -66,21 +66,11 @@ internal static class OAuthSettings
             select Rendered.SecretFiles(reference.Name, (reference.Key, TrustFile(listener))),
         ];
         if (sources.Count > 0)
-            yield return new V1Volume
-            {
-                Name = TrustVolumeName,
-                Projected = new V1ProjectedVolumeSource { Sources = sources },
-            };
+            yield return PodParts.ProjectedVolume(TrustVolumeName, sources);
     }
 
     public static IEnumerable<V1VolumeMount> Mounts(NodeRoleView role) =>
-        Volumes(role)
-            .Select(volume => new V1VolumeMount
-            {
-                Name = volume.Name,
-                MountPath = TrustFolder,
-                ReadOnlyProperty = true,
-            });
+        Volumes(role).Select(volume => PodParts.Mount(volume.Name, TrustFolder, isReadOnly: true));
 
     /// <summary>
     /// Returns the JAAS entry, which contains no text from the manifest except the listener's name. Its options

@@ -111,16 +111,16 @@ internal static class PodRenderer
         if (role.IsZooKeeper)
         {
             foreach (var port in ZooKeeperConfig.Ports)
-                yield return Port(port.Name, port.Number);
+                yield return PodParts.Port(port.Name, port.Number);
         }
 
         foreach (var listener in role.InternalListeners)
-            yield return Port(listener.PortName, listener.Port);
+            yield return PodParts.Port(listener.PortName, listener.Port);
         foreach (var listener in role.ClientListeners)
-            yield return Port(listener.Spec.Name, listener.Spec.Port);
+            yield return PodParts.Port(listener.Spec.Name, listener.Spec.Port);
 
         if (role.ServesMetrics)
-            yield return Port(JmxExporter.PortName, JmxExporter.Port);
+            yield return PodParts.Port(JmxExporter.PortName, JmxExporter.Port);
     }
 
     public static V1ResourceRequirements? Resources(ComputeResources? resources) =>
@@ -184,13 +184,9 @@ internal static class PodRenderer
 
     private static IEnumerable<V1Volume> Volumes(NodeRoleView role)
     {
-        yield return new V1Volume
-        {
-            Name = "config",
-            ConfigMap = new V1ConfigMapVolumeSource { Name = role.ConfigMapName },
-        };
-        yield return new V1Volume { Name = "run", EmptyDir = new V1EmptyDirVolumeSource() };
-        yield return new V1Volume { Name = "tmp", EmptyDir = new V1EmptyDirVolumeSource() };
+        yield return PodParts.ConfigMapVolume("config", role.ConfigMapName);
+        yield return PodParts.EmptyVolume("run");
+        yield return PodParts.EmptyVolume("tmp");
         if (role.HasCertificates)
             yield return new V1Volume
             {
@@ -211,22 +207,22 @@ internal static class PodRenderer
                 },
             };
         if (role.Spec.Storage is null)
-            yield return new V1Volume { Name = "data", EmptyDir = new V1EmptyDirVolumeSource() };
+            yield return PodParts.EmptyVolume("data");
     }
 
     private static IEnumerable<V1VolumeMount> Mounts(NodeRoleView role)
     {
-        yield return Mount("config", ConfigFiles.Folder);
-        yield return Mount("run", "/run/kafka");
-        yield return Mount("tmp", "/tmp");
+        yield return PodParts.Mount("config", ConfigFiles.Folder);
+        yield return PodParts.Mount("run", "/run/kafka");
+        yield return PodParts.Mount("tmp", "/tmp");
         if (role.HasCertificates)
-            yield return Mount("certificates", CertificatePaths.Folder, isReadOnly: true);
+            yield return PodParts.Mount("certificates", CertificatePaths.Folder, isReadOnly: true);
         if (!role.RequiredRuntimeFiles.IsEmpty)
-            yield return Mount("facts", NodeRuntimeAnnotations.Folder);
+            yield return PodParts.Mount("facts", NodeRuntimeAnnotations.Folder);
         if (role.Spec.Storage is null)
-            yield return Mount("data", $"{NodeRoleView.DataPath}/data");
+            yield return PodParts.Mount("data", $"{NodeRoleView.DataPath}/data");
         foreach (var volume in role.MountedVolumes)
-            yield return Mount($"data-{volume.Id}", $"{NodeRoleView.DataPath}/data-{volume.Id}");
+            yield return PodParts.Mount($"data-{volume.Id}", $"{NodeRoleView.DataPath}/data-{volume.Id}");
     }
 
     private static V1EnvVar Variable(string name, string value) => new() { Name = name, Value = value };
@@ -236,22 +232,6 @@ internal static class PodRenderer
         {
             Name = name,
             ValueFrom = new V1EnvVarSource { FieldRef = new V1ObjectFieldSelector { FieldPath = path } },
-        };
-
-    private static V1ContainerPort Port(string name, int number) =>
-        new()
-        {
-            Name = name,
-            ContainerPort = number,
-            Protocol = "TCP",
-        };
-
-    private static V1VolumeMount Mount(string name, string path, bool? isReadOnly = null) =>
-        new()
-        {
-            Name = name,
-            MountPath = path,
-            ReadOnlyProperty = isReadOnly,
         };
 
     private static V1DownwardAPIVolumeFile AnnotationFile(string file, string annotation) =>
