@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Balancing;
 
@@ -17,9 +18,7 @@ public sealed record RemainingMoves(int Partitions, long Bytes, ImmutableArray<P
     /// The partitions in progress for display, such as <c>orders-3, orders-5 and 12 more</c>. Empty if no move is in
     /// progress.
     /// </summary>
-    public string MovingSummary =>
-        string.Join(", ", Moving.Take(MaxListedNames))
-        + (Moving.Length > MaxListedNames ? $" and {Moving.Length - MaxListedNames} more" : "");
+    public string MovingSummary => Print.List(Moving, MaxListedNames);
 
     /// <param name="plan">The plan that was computed from the same view. It excludes the moves in progress.</param>
     public static RemainingMoves Of(KafkaPlacementView view, MovePlan plan)

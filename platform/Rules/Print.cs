@@ -73,6 +73,14 @@ public static class Print
     public static string Count(int count, string noun) =>
         $"{count} {(count == 1 ? noun : noun.EndsWith('y') ? $"{noun[..^1]}ies" : $"{noun}s")}";
 
+    /// <summary>Lists at most <paramref name="max"/> items and counts the rest, as in <c>a, b and 3 more</c>.</summary>
+    public static string List<T>(IEnumerable<T> items, int max)
+    {
+        var all = items.ToList();
+        var listed = string.Join(", ", all.Take(max));
+        return all.Count > max ? $"{listed} and {all.Count - max} more" : listed;
+    }
+
     private static void Append(StringBuilder text, Rune rune) =>
         _ = rune.Value switch
         {

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 
@@ -41,7 +42,7 @@ public sealed record Teardown(
             TeardownStage.Leaving =>
                 "waiting for the garbage collector to orphan the objects of the cluster, as requested",
             TeardownStage.Done => "only retained objects remain",
-            _ => $"{StageName}: {Deleted} of {Total} deleted; waiting for {RemainingNames}",
+            _ => $"{StageName}: {Deleted} of {Total} deleted; waiting for {Print.List(Remaining, MaxNames)}",
         };
 
     private string StageName =>
@@ -52,10 +53,6 @@ public sealed record Teardown(
             TeardownStage.Ensemble => "ZooKeeper servers",
             _ => "PVCs",
         };
-
-    private string RemainingNames =>
-        string.Join(", ", Remaining.Take(MaxNames))
-        + (Remaining.Length > MaxNames ? $" and {Remaining.Length - MaxNames} more" : "");
 
     /// <summary>Returns the next step.</summary>
     /// <param name="live">The live KafkaCluster, which is being deleted.</param>

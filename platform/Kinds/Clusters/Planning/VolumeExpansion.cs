@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 
@@ -39,9 +40,8 @@ internal static class VolumeExpansion
         var waiting = pvcs.Where(pvc => !pvc.IsExpanded)
             .Select(pvc => pvc.Pvc.Name + (pvc.State is { } state ? $" ({state})" : ""))
             .ToList();
-        var more = waiting.Count > MaxNames ? $" and {waiting.Count - MaxNames} more" : "";
         return $"{pvcs.Length - waiting.Count} of {pvcs.Length} PVCs expanded; "
-            + $"waiting for {string.Join(", ", waiting.Take(MaxNames))}{more}";
+            + $"waiting for {Print.List(waiting, MaxNames)}";
     }
 
     /// <summary>Returns the size differences. They count as drift if the manifest did not request a new size.</summary>

@@ -39,17 +39,11 @@ public static class PartitionsCheck
     }
 
     /// <summary>Formats a list of partitions, such as <c>orders-3, orders-5, orders-7 and 12 more</c>.</summary>
-    public static string FormatNames(List<PartitionHealth> partitions)
-    {
-        var names = string.Join(
-            ", ",
+    public static string FormatNames(List<PartitionHealth> partitions) =>
+        Print.List(
             partitions
                 .OrderBy(partition => partition.Topic, StringComparer.Ordinal)
-                .ThenBy(partition => partition.Partition.Id)
-                .Take(MaxListedPartitions)
+                .ThenBy(partition => partition.Partition.Id),
+            MaxListedPartitions
         );
-        return partitions.Count > MaxListedPartitions
-            ? $"{names} and {partitions.Count - MaxListedPartitions} more"
-            : names;
-    }
 }
