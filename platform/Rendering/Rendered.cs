@@ -33,6 +33,52 @@ internal static class Rendered
                 uid.Length == 0 ? null : [Owner(owner.GetType().Name, owner.Metadata.Name, uid, isController: true)],
         };
 
+    /// <summary>Returns the selector together with the standard labels of an application that a resource runs.</summary>
+    public static Dictionary<string, string> Labels(
+        Resource owner,
+        string application,
+        IDictionary<string, string> selector
+    ) =>
+        new(selector, StringComparer.Ordinal)
+        {
+            ["app.kubernetes.io/name"] = application,
+            ["app.kubernetes.io/instance"] = owner.Metadata.Name,
+            ["app.kubernetes.io/managed-by"] = MetadataKeys.FieldManager,
+        };
+
+    public static KubeObject ConfigMap(V1ObjectMeta metadata, IDictionary<string, string> files) =>
+        Object(ResourceType.ConfigMaps, new V1ConfigMap { Metadata = metadata, Data = files });
+
+    public static KubeObject Service(V1ObjectMeta metadata, V1ServiceSpec spec) =>
+        Object(ResourceType.Services, new V1Service { Metadata = metadata, Spec = spec });
+
+    /// <summary>Returns a Service that gives each pod a DNS name, even before the pod is ready.</summary>
+    public static KubeObject HeadlessService(
+        V1ObjectMeta metadata,
+        IDictionary<string, string> selector,
+        IList<V1ServicePort> ports
+    ) =>
+        Service(
+            metadata,
+            new V1ServiceSpec
+            {
+                Type = "ClusterIP",
+                ClusterIP = "None",
+                PublishNotReadyAddresses = true,
+                Selector = selector,
+                Ports = ports,
+            }
+        );
+
+    public static V1ServicePort ServicePort(string name, int number) =>
+        new()
+        {
+            Name = name,
+            Port = number,
+            TargetPort = number,
+            Protocol = "TCP",
+        };
+
     /// <summary>Returns an owner reference to a GitOpsKafka resource.</summary>
     public static V1OwnerReference Owner(string kind, string name, string uid, bool? isController) =>
         new()

@@ -83,13 +83,7 @@ internal sealed record BackupIdentity(Resource Resource, BackupPods Spec, string
     /// Returns the labels of the objects and pods. The name differs from that of the installation's pods, which the
     /// NetworkPolicies of all clusters admit.
     /// </summary>
-    public Dictionary<string, string> Labels() =>
-        new(Selector, StringComparer.Ordinal)
-        {
-            ["app.kubernetes.io/name"] = $"gitopskafka-{RoleOf(Key)}",
-            ["app.kubernetes.io/instance"] = Resource.Metadata.Name,
-            ["app.kubernetes.io/managed-by"] = MetadataKeys.FieldManager,
-        };
+    public Dictionary<string, string> Labels() => Rendered.Labels(Resource, $"gitopskafka-{RoleOf(Key)}", Selector);
 
     public V1ObjectMeta Metadata(string name) => Rendered.Metadata(Resource, Uid, name, Labels());
 

@@ -114,15 +114,7 @@ internal static class BackupPodRenderer
                 "--urls",
                 $"http://*:{BackupJob.Port};https://*:{BackupJob.ApiPort}",
             ],
-            Ports =
-            [
-                .. BackupRenderer.Ports.Select(port => new V1ContainerPort
-                {
-                    Name = port.Name,
-                    ContainerPort = port.Number,
-                    Protocol = "TCP",
-                }),
-            ],
+            Ports = [.. BackupRenderer.Ports.Select(port => PodParts.Port(port.Name, port.Number))],
             Resources = PodRenderer.Resources(identity.Spec.Resources ?? DefaultResources),
             StartupProbe = Probe("/healthz", periodSeconds: 1, failureThreshold: 120),
             ReadinessProbe = Probe("/readyz", periodSeconds: 5, failureThreshold: 3),
@@ -142,17 +134,9 @@ internal static class BackupPodRenderer
 
     private static IEnumerable<V1Volume> Volumes(BackupIdentity identity, BackupInputs inputs)
     {
-        yield return new V1Volume
-        {
-            Name = "config",
-            ConfigMap = new V1ConfigMapVolumeSource { Name = identity.Name },
-        };
-        yield return new V1Volume
-        {
-            Name = "certificates",
-            Projected = new V1ProjectedVolumeSource { Sources = [.. BackupFiles.Projections(identity, inputs)] },
-        };
-        yield return new V1Volume { Name = "tmp", EmptyDir = new V1EmptyDirVolumeSource() };
+        yield return PodParts.ConfigMapVolume("config", identity.Name);
+        yield return PodParts.ProjectedVolume("certificates", BackupFiles.Projections(identity, inputs));
+        yield return PodParts.EmptyVolume("tmp");
         if (inputs.Storage.Volume is { } volume)
         {
             yield return new V1Volume
@@ -179,24 +163,12 @@ internal static class BackupPodRenderer
 
     private static IEnumerable<V1VolumeMount> Mounts(BackupInputs inputs)
     {
-        yield return ReadOnlyMount("config", ConfigFolder);
-        yield return ReadOnlyMount("certificates", BackupFiles.Folder);
-        yield return new V1VolumeMount { Name = "tmp", MountPath = "/tmp" };
+        yield return PodParts.Mount("config", ConfigFolder, isReadOnly: true);
+        yield return PodParts.Mount("certificates", BackupFiles.Folder, isReadOnly: true);
+        yield return PodParts.Mount("tmp", "/tmp");
         if (inputs.JournalClaim is not null)
-            yield return new V1VolumeMount { Name = JournalVolume, MountPath = BackupJobs.JournalFolder };
-        if (inputs.Storage.Volume is null)
-            yield break;
-        if (inputs.IsStorageReadOnly)
-            yield return ReadOnlyMount("data", BackupJobs.VolumeFolder);
-        else
-            yield return new V1VolumeMount { Name = "data", MountPath = BackupJobs.VolumeFolder };
+            yield return PodParts.Mount(JournalVolume, BackupJobs.JournalFolder);
+        if (inputs.Storage.Volume is not null)
+            yield return PodParts.Mount("data", BackupJobs.VolumeFolder, inputs.IsStorageReadOnly);
     }
-
-    private static V1VolumeMount ReadOnlyMount(string name, string path) =>
-        new()
-        {
-            Name = name,
-            MountPath = path,
-            ReadOnlyProperty = true,
-        };
 }

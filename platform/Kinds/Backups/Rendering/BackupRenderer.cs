@@ -64,49 +64,20 @@ public static class BackupRenderer
         var job = JsonSerializer.Serialize(BackupJobs.Of(identity, inputs), JobOptions) + "\n";
         return
         [
-            ConfigMap(identity, job),
-            HeadlessService(identity),
+            Rendered.ConfigMap(
+                identity.Metadata(identity.Name),
+                new Dictionary<string, string>(StringComparer.Ordinal) { [JobFile] = job }
+            ),
+            Rendered.HeadlessService(
+                identity.Metadata(identity.Name),
+                identity.Selector,
+                [.. Ports.Select(port => Rendered.ServicePort(port.Name, port.Number))]
+            ),
             PodPolicy(identity),
             .. inputs.Cluster is KafkaCluster cluster ? [BrokerPolicy(identity, cluster)] : Array.Empty<KubeObject>(),
             BackupPodRenderer.StatefulSet(identity, inputs, image, Planner.Hash([job])[..16]),
         ];
     }
-
-    private static KubeObject ConfigMap(BackupIdentity identity, string job) =>
-        Rendered.Object(
-            ResourceType.ConfigMaps,
-            new V1ConfigMap
-            {
-                Metadata = identity.Metadata(identity.Name),
-                Data = new Dictionary<string, string>(StringComparer.Ordinal) { [JobFile] = job },
-            }
-        );
-
-    private static KubeObject HeadlessService(BackupIdentity identity) =>
-        Rendered.Object(
-            ResourceType.Services,
-            new V1Service
-            {
-                Metadata = identity.Metadata(identity.Name),
-                Spec = new V1ServiceSpec
-                {
-                    Type = "ClusterIP",
-                    ClusterIP = "None",
-                    PublishNotReadyAddresses = true,
-                    Selector = identity.Selector,
-                    Ports =
-                    [
-                        .. Ports.Select(port => new V1ServicePort
-                        {
-                            Name = port.Name,
-                            Port = port.Number,
-                            TargetPort = port.Number,
-                            Protocol = "TCP",
-                        }),
-                    ],
-                },
-            }
-        );
 
     /// <summary>Opens the ports to all sources. One serves the metrics, and the API requires the token.</summary>
     private static KubeObject PodPolicy(BackupIdentity identity)

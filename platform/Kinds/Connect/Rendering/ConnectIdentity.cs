@@ -32,14 +32,7 @@ internal sealed record ConnectIdentity(KafkaConnect Connect, string Uid, Connect
 
     public V1ObjectMeta Metadata(string name) => Rendered.Metadata(Connect, Uid, name, Labels());
 
-    public Dictionary<string, string> Labels()
-    {
-        var labels = Selector();
-        labels["app.kubernetes.io/name"] = "kafka-connect";
-        labels["app.kubernetes.io/instance"] = Connect.Metadata.Name;
-        labels["app.kubernetes.io/managed-by"] = MetadataKeys.FieldManager;
-        return labels;
-    }
+    public Dictionary<string, string> Labels() => Rendered.Labels(Connect, "kafka-connect", Selector());
 
     public Dictionary<string, string> Selector() =>
         new(StringComparer.Ordinal) { [MetadataKeys.Cluster] = ConnectRenderer.LabelOf(Connect.Metadata.Name) };

@@ -38,6 +38,7 @@ public static class ConnectRenderer
     public static ImmutableArray<KubeObject> Render(KafkaConnect connect, string uid, ConnectDependencies dependencies)
     {
         var identity = new ConnectIdentity(connect, uid, dependencies);
+        V1ServicePort[] ports = [Rendered.ServicePort("http", ConnectIdentity.Port)];
         return
         [
             // The ServiceAccount has no permissions. Users can bind a cloud role to it for their connectors.
@@ -49,50 +50,22 @@ public static class ConnectRenderer
                     AutomountServiceAccountToken = false,
                 }
             ),
-            Rendered.Object(
-                ResourceType.ConfigMaps,
-                new V1ConfigMap
-                {
-                    Metadata = identity.Metadata(identity.ConfigMapName),
-                    Data = ConnectFiles.Render(identity),
-                }
-            ),
-            Service(identity, $"{identity.Name}-api", new V1ServiceSpec { Type = "ClusterIP" }),
-            // Each worker needs a DNS name even before it is ready, because workers forward requests to the leader.
-            Service(
-                identity,
-                identity.Name,
+            Rendered.ConfigMap(identity.Metadata(identity.ConfigMapName), ConnectFiles.Render(identity)),
+            Rendered.Service(
+                identity.Metadata($"{identity.Name}-api"),
                 new V1ServiceSpec
                 {
                     Type = "ClusterIP",
-                    ClusterIP = "None",
-                    PublishNotReadyAddresses = true,
-                    Selector = HeadlessSelector.Of(identity.Selector()),
+                    Selector = identity.Selector(),
+                    Ports = ports,
                 }
             ),
+            // Each worker needs a DNS name even before it is ready, because workers forward requests to the leader.
+            Rendered.HeadlessService(identity.Metadata(identity.Name), HeadlessSelector.Of(identity.Selector()), ports),
             NetworkPolicy(identity),
             DisruptionBudgetRenderer.Render(identity.Metadata(identity.Name), identity.Selector(), maxUnavailable: 1),
             ConnectStatefulSetRenderer.Render(identity),
         ];
-    }
-
-    private static KubeObject Service(ConnectIdentity identity, string name, V1ServiceSpec spec)
-    {
-        spec.Selector ??= identity.Selector();
-        spec.Ports =
-        [
-            new V1ServicePort
-            {
-                Name = "http",
-                Port = ConnectIdentity.Port,
-                TargetPort = ConnectIdentity.Port,
-                Protocol = "TCP",
-            },
-        ];
-        return Rendered.Object(
-            ResourceType.Services,
-            new V1Service { Metadata = identity.Metadata(name), Spec = spec }
-        );
     }
 
     /// <summary>

@@ -92,8 +92,10 @@ internal static class ConnectStatefulSetRenderer
         worker.VolumeMounts = [.. worker.VolumeMounts, .. PluginImages.Mounts(identity.Connect.Spec.PluginImages)];
         worker.Ports =
         [
-            Port("http", ConnectIdentity.Port),
-            .. identity.ServesMetrics ? [Port(JmxExporter.PortName, JmxExporter.Port)] : Array.Empty<V1ContainerPort>(),
+            PodParts.Port("http", ConnectIdentity.Port),
+            .. identity.ServesMetrics
+                ? [PodParts.Port(JmxExporter.PortName, JmxExporter.Port)]
+                : Array.Empty<V1ContainerPort>(),
         ];
         // Since Kafka 3.9, /health reports whether a worker has joined its group (KIP-1017). It is used only for
         // readiness, because a restart does not help a worker that is waiting for Kafka.
@@ -116,11 +118,7 @@ internal static class ConnectStatefulSetRenderer
 
     private static IEnumerable<V1EnvVar> Environment(ConnectIdentity identity)
     {
-        yield return new V1EnvVar
-        {
-            Name = "POD_NAME",
-            ValueFrom = new V1EnvVarSource { FieldRef = new V1ObjectFieldSelector { FieldPath = "metadata.name" } },
-        };
+        yield return PodParts.PodNameVariable("POD_NAME");
         yield return new V1EnvVar { Name = "LOG_DIR", Value = "/run/kafka" };
         yield return new V1EnvVar
         {
@@ -148,14 +146,6 @@ internal static class ConnectStatefulSetRenderer
             ? $"-Xmx{(long)(maxHeap / (1 << 20))}m"
             : null;
     }
-
-    private static V1ContainerPort Port(string name, int number) =>
-        new()
-        {
-            Name = name,
-            ContainerPort = number,
-            Protocol = "TCP",
-        };
 
     private static V1Probe Probe(string path, int periodSeconds, int? failures = null) =>
         new()

@@ -14,24 +14,12 @@ internal static class ConnectVolumes
 
     public static IEnumerable<V1Volume> Volumes(ConnectIdentity identity)
     {
-        yield return new V1Volume
-        {
-            Name = "config",
-            ConfigMap = new V1ConfigMapVolumeSource { Name = identity.ConfigMapName },
-        };
+        yield return PodParts.ConfigMapVolume("config", identity.ConfigMapName);
         // This volume is in memory because the start script writes credentials to it.
-        yield return new V1Volume
-        {
-            Name = "run",
-            EmptyDir = new V1EmptyDirVolumeSource { Medium = "Memory" },
-        };
-        yield return new V1Volume { Name = "tmp", EmptyDir = new V1EmptyDirVolumeSource() };
+        yield return PodParts.EmptyVolume("run", medium: "Memory");
+        yield return PodParts.EmptyVolume("tmp");
         if (ConnectClientConfig.SecretFiles(identity).Select(Projection).ToList() is { Count: > 0 } files)
-            yield return new V1Volume
-            {
-                Name = "certificates",
-                Projected = new V1ProjectedVolumeSource { Sources = files },
-            };
+            yield return PodParts.ProjectedVolume("certificates", files);
         foreach (var (index, secret) in identity.Connect.Spec.Secrets.Index())
             yield return new V1Volume
             {
@@ -39,30 +27,24 @@ internal static class ConnectVolumes
                 Secret = new V1SecretVolumeSource { SecretName = secret.Name },
             };
         if (identity.Connect.Spec.Plugins.Count > 0)
-            yield return new V1Volume { Name = PluginsVolume, EmptyDir = new V1EmptyDirVolumeSource() };
+            yield return PodParts.EmptyVolume(PluginsVolume);
     }
 
     public static IEnumerable<V1VolumeMount> Mounts(ConnectIdentity identity)
     {
-        yield return new V1VolumeMount { Name = "config", MountPath = ConfigFiles.Folder };
-        yield return new V1VolumeMount { Name = "run", MountPath = "/run/kafka" };
-        yield return new V1VolumeMount { Name = "tmp", MountPath = "/tmp" };
+        yield return PodParts.Mount("config", ConfigFiles.Folder);
+        yield return PodParts.Mount("run", "/run/kafka");
+        yield return PodParts.Mount("tmp", "/tmp");
         if (ConnectClientConfig.SecretFiles(identity).Any())
-            yield return new V1VolumeMount
-            {
-                Name = "certificates",
-                MountPath = CertificatePaths.Folder,
-                ReadOnlyProperty = true,
-            };
+            yield return PodParts.Mount("certificates", CertificatePaths.Folder, isReadOnly: true);
         foreach (var (index, secret) in identity.Connect.Spec.Secrets.Index())
-            yield return new V1VolumeMount
-            {
-                Name = SecretVolumeName(index),
-                MountPath = $"{ConnectSettings.SecretsFolder}/{secret.Name}",
-                ReadOnlyProperty = true,
-            };
+            yield return PodParts.Mount(
+                SecretVolumeName(index),
+                $"{ConnectSettings.SecretsFolder}/{secret.Name}",
+                isReadOnly: true
+            );
         if (identity.Connect.Spec.Plugins.Count > 0)
-            yield return new V1VolumeMount { Name = PluginsVolume, MountPath = ConnectSettings.PluginsFolder };
+            yield return PodParts.Mount(PluginsVolume, ConnectSettings.PluginsFolder);
     }
 
     /// <summary>Names the volume by index, because a Secret name may be longer than a volume name can be.</summary>

@@ -56,13 +56,7 @@ internal sealed record KarapaceIdentity(Resource Resource, HttpService Spec, int
             _ => null,
         };
 
-    public Dictionary<string, string> Labels() =>
-        new(Selector, StringComparer.Ordinal)
-        {
-            ["app.kubernetes.io/name"] = "karapace",
-            ["app.kubernetes.io/instance"] = Resource.Metadata.Name,
-            ["app.kubernetes.io/managed-by"] = MetadataKeys.FieldManager,
-        };
+    public Dictionary<string, string> Labels() => Rendered.Labels(Resource, "karapace", Selector);
 
     public V1ObjectMeta Metadata(string name, IReadOnlyDictionary<string, string>? annotations = null)
     {

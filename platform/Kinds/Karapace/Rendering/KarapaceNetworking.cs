@@ -19,10 +19,8 @@ internal static class KarapaceNetworking
     {
         var exposure = identity.Spec.Expose;
         var isLoadBalancer = exposure?.Type == HttpExposureType.LoadBalancer;
-        return Service(
-            identity,
-            identity.Name,
-            exposure?.Type == HttpExposureType.Ingress ? null : exposure?.Annotations,
+        return Rendered.Service(
+            identity.Metadata(identity.Name, exposure?.Type == HttpExposureType.Ingress ? null : exposure?.Annotations),
             new V1ServiceSpec
             {
                 Type = exposure?.Type switch
@@ -46,18 +44,10 @@ internal static class KarapaceNetworking
     /// registry pod contacts the leader.
     /// </summary>
     public static KubeObject HeadlessService(KarapaceIdentity identity) =>
-        Service(
-            identity,
-            identity.HeadlessServiceName,
-            null,
-            new V1ServiceSpec
-            {
-                Type = "ClusterIP",
-                ClusterIP = "None",
-                PublishNotReadyAddresses = true,
-                Selector = HeadlessSelector.Of(identity.Selector),
-                Ports = [Port(identity)],
-            }
+        Rendered.HeadlessService(
+            identity.Metadata(identity.HeadlessServiceName),
+            HeadlessSelector.Of(identity.Selector),
+            [Port(identity)]
         );
 
     /// <summary>
@@ -83,23 +73,5 @@ internal static class KarapaceNetworking
         );
     }
 
-    private static KubeObject Service(
-        KarapaceIdentity identity,
-        string name,
-        IReadOnlyDictionary<string, string>? annotations,
-        V1ServiceSpec spec
-    ) =>
-        Rendered.Object(
-            ResourceType.Services,
-            new V1Service { Metadata = identity.Metadata(name, annotations), Spec = spec }
-        );
-
-    private static V1ServicePort Port(KarapaceIdentity identity) =>
-        new()
-        {
-            Name = PortName,
-            Port = identity.Port,
-            TargetPort = identity.Port,
-            Protocol = "TCP",
-        };
+    private static V1ServicePort Port(KarapaceIdentity identity) => Rendered.ServicePort(PortName, identity.Port);
 }

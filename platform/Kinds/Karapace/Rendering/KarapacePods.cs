@@ -62,18 +62,9 @@ internal static class KarapacePods
             Containers = [Container(identity, related, listener, files.Length > 0)],
             Volumes =
             [
-                new V1Volume { Name = "run", EmptyDir = new V1EmptyDirVolumeSource() },
-                new V1Volume { Name = "tmp", EmptyDir = new V1EmptyDirVolumeSource() },
-                .. files.Length == 0
-                    ? Array.Empty<V1Volume>()
-                    :
-                    [
-                        new V1Volume
-                        {
-                            Name = "certificates",
-                            Projected = new V1ProjectedVolumeSource { Sources = files },
-                        },
-                    ],
+                PodParts.EmptyVolume("run"),
+                PodParts.EmptyVolume("tmp"),
+                .. files.Length == 0 ? Array.Empty<V1Volume>() : [PodParts.ProjectedVolume("certificates", files)],
             ],
         };
     }
@@ -97,14 +88,7 @@ internal static class KarapacePods
             ],
             Env =
             [
-                new V1EnvVar
-                {
-                    Name = PodNameVariable,
-                    ValueFrom = new V1EnvVarSource
-                    {
-                        FieldRef = new V1ObjectFieldSelector { FieldPath = "metadata.name" },
-                    },
-                },
+                PodParts.PodNameVariable(PodNameVariable),
                 .. KarapaceEnvironment
                     .Variables(identity, related, listener)
                     .Select(variable => new V1EnvVar
@@ -115,15 +99,7 @@ internal static class KarapacePods
                 .. identity.Spec.Config.OrderBy(setting => setting.Key, StringComparer.Ordinal).Select(Variable),
                 .. ProducerAcks.IsDefaulted(identity) ? [ProducerAcks.Variable()] : Array.Empty<V1EnvVar>(),
             ],
-            Ports =
-            [
-                new V1ContainerPort
-                {
-                    Name = KarapaceNetworking.PortName,
-                    ContainerPort = identity.Port,
-                    Protocol = "TCP",
-                },
-            ],
+            Ports = [PodParts.Port(KarapaceNetworking.PortName, identity.Port)],
             Resources = PodRenderer.Resources(identity.Spec.Resources),
             // Allow 10 minutes, because a registry cannot start while Kafka is unavailable, and killing it would not
             // help.
@@ -147,18 +123,10 @@ internal static class KarapacePods
             SecurityContext = PodSecurity.ContainerContext(),
             VolumeMounts =
             [
-                new V1VolumeMount { Name = "run", MountPath = WorkFolder },
-                new V1VolumeMount { Name = "tmp", MountPath = "/tmp" },
+                PodParts.Mount("run", WorkFolder),
+                PodParts.Mount("tmp", "/tmp"),
                 .. hasFiles
-                    ?
-                    [
-                        new V1VolumeMount
-                        {
-                            Name = "certificates",
-                            MountPath = KarapaceFiles.Folder,
-                            ReadOnlyProperty = true,
-                        },
-                    ]
+                    ? [PodParts.Mount("certificates", KarapaceFiles.Folder, isReadOnly: true)]
                     : Array.Empty<V1VolumeMount>(),
             ],
         };
