@@ -11,24 +11,12 @@ namespace GitOpsKafka.Platform.Kinds;
 /// The base class of a kind that describes a server that GitOpsKafka connects to but does not run. Such a resource has
 /// no parent and generates no objects.
 /// </summary>
-public abstract class ExternalServerKind<TServer>(string plural) : KindDefinition<TServer>(plural)
+public abstract class ExternalServerKind<TServer>(string plural) : ServerObjectKind<TServer>(plural)
     where TServer : Resource
 {
     public override ReferenceField? Parent => null;
 
-    public override ImmutableArray<ReferenceField> OtherReferences => [];
-
-    public override ScalePaths? Scale => null;
-
-    public override KindCategory Category => KindCategory.ServerObject;
-
     public override DeletionPolicy Deletion { get; } = new(RiskClass.Safe, ProtectionRule.None, NeedsTeardown: false);
-
-    public override ImmutableArray<ResourceType> GeneratedTypes => [];
-
-    public override ImmutableArray<ResourceType> WatchedTypes => [];
-
-    public override ImmutableArray<string> AllowedAnnotations => [];
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 

@@ -15,7 +15,7 @@ using GitOpsKafka.Platform.Tenancy;
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
 /// <summary>The definition of <see cref="KafkaConnector"/>, a connector in Kafka Connect.</summary>
-public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlannedKind, IHeldKind, ITenantKind
+public sealed class ConnectorKind : ServerObjectKind<KafkaConnector>, ILocallyPlannedKind, IHeldKind, ITenantKind
 {
     private ConnectorKind()
         : base("kafkaconnectors") { }
@@ -42,18 +42,8 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
             HasOwnImmutabilityRule = true,
         };
 
-    public override ImmutableArray<ReferenceField> OtherReferences => [];
-
-    public override ScalePaths? Scale => null;
-
-    public override KindCategory Category => KindCategory.ServerObject;
-
     public override DeletionPolicy Deletion { get; } =
         new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: true) { Destroys = DestructibleType.Connector };
-
-    public override ImmutableArray<ResourceType> GeneratedTypes => [];
-
-    public override ImmutableArray<ResourceType> WatchedTypes => [];
 
     public override ImmutableArray<OperationType> Operations { get; } =
     [OffsetRequests.Instance, ConnectorRestarts.Instance];

@@ -14,7 +14,7 @@ using GitOpsKafka.Platform.Tenancy;
 namespace GitOpsKafka.Platform.Kinds.Groups;
 
 /// <summary>The definition of <see cref="KafkaGroup"/>. See decision 0077.</summary>
-public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfiledKind, IHeldKind
+public sealed class GroupKind : ServerObjectKind<KafkaGroup>, ITenantKind, IProfiledKind, IHeldKind
 {
     private GroupKind()
         : base("kafkagroups") { }
@@ -37,21 +37,9 @@ public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfil
             .OrKind(ExternalKafkaCluster.KindName)
             .InAnyNamespace();
 
-    public override ImmutableArray<ReferenceField> OtherReferences => [];
-
     public override ImmutableArray<OperationType> Operations { get; } = [GroupResets.Instance];
 
-    public override ScalePaths? Scale => null;
-
-    public override KindCategory Category => KindCategory.ServerObject;
-
     public override DeletionPolicy Deletion { get; } = new(RiskClass.Safe, ProtectionRule.None, NeedsTeardown: false);
-
-    public override ImmutableArray<ResourceType> GeneratedTypes => [];
-
-    public override ImmutableArray<ResourceType> WatchedTypes => [];
-
-    public override ImmutableArray<string> AllowedAnnotations => [];
 
     internal override IEnumerable<Rule> Rules =>
         [

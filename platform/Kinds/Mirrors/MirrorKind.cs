@@ -17,7 +17,7 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.Kinds.Mirrors;
 
 /// <summary>The definition of <see cref="KafkaMirror"/>, a pair of MirrorMaker connectors in Kafka Connect.</summary>
-public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKind, IHeldKind
+public sealed class MirrorKind : ServerObjectKind<KafkaMirror>, ILocallyPlannedKind, IHeldKind
 {
     private MirrorKind()
         : base("kafkamirrors") { }
@@ -49,20 +49,12 @@ public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKin
         ReferenceField.Of<KafkaMirror>("sourceUserRef", KafkaUser.KindName, mirror => mirror.Spec.SourceUserRef),
     ];
 
-    public override ScalePaths? Scale => null;
-
-    public override KindCategory Category => KindCategory.ServerObject;
-
     public override DeletionPolicy Deletion { get; } =
         new(RiskClass.Availability, ProtectionRule.General, NeedsTeardown: true)
         {
             Destroys = DestructibleType.Connector,
             DeletesGeneratedSecrets = true,
         };
-
-    public override ImmutableArray<ResourceType> GeneratedTypes => [];
-
-    public override ImmutableArray<ResourceType> WatchedTypes => [];
 
     public override ImmutableArray<OperationType> Operations { get; } = [ConnectorRestarts.Instance];
 

@@ -17,7 +17,7 @@ namespace GitOpsKafka.Platform.Kinds.Schemas;
 
 /// <summary>The definition of <see cref="Schema"/>, a subject in a schema registry.</summary>
 public sealed class SchemaKind
-    : KindDefinition<Schema>,
+    : ServerObjectKind<Schema>,
         ILocallyPlannedKind,
         IHeldKind,
         ITenantKind,
@@ -46,24 +46,12 @@ public sealed class SchemaKind
             .OrKind(ExternalSchemaRegistry.KindName)
             .InAnyNamespace();
 
-    public override ImmutableArray<ReferenceField> OtherReferences => [];
-
-    public override ScalePaths? Scale => null;
-
-    public override KindCategory Category => KindCategory.ServerObject;
-
     public override DeletionPolicy Deletion { get; } =
         new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: false)
         {
             ServerObject = "subject in the registry",
             Destroys = DestructibleType.Subject,
         };
-
-    public override ImmutableArray<ResourceType> GeneratedTypes => [];
-
-    public override ImmutableArray<ResourceType> WatchedTypes => [];
-
-    public override ImmutableArray<string> AllowedAnnotations => [];
 
     public bool StaysReadyWhileHeld => true;
 

@@ -20,7 +20,7 @@ namespace GitOpsKafka.Platform.Kinds.Topics;
 
 /// <summary>The definition of <see cref="KafkaTopic"/>, a topic in a Kafka cluster.</summary>
 public sealed class TopicKind
-    : KindDefinition<KafkaTopic>,
+    : ServerObjectKind<KafkaTopic>,
         IProfiledKind,
         IRevertibleKind,
         ILocallyPlannedKind,
@@ -48,12 +48,6 @@ public sealed class TopicKind
             .OrKind(ExternalKafkaCluster.KindName)
             .InAnyNamespace();
 
-    public override ImmutableArray<ReferenceField> OtherReferences => [];
-
-    public override ScalePaths? Scale => null;
-
-    public override KindCategory Category => KindCategory.ServerObject;
-
     public override DeletionPolicy Deletion { get; } =
         new(RiskClass.DataLoss, ProtectionRule.Own, NeedsTeardown: false)
         {
@@ -61,12 +55,6 @@ public sealed class TopicKind
             Destroys = DestructibleType.Topic,
             HasOptionalTeardown = true,
         };
-
-    public override ImmutableArray<ResourceType> GeneratedTypes => [];
-
-    public override ImmutableArray<ResourceType> WatchedTypes => [];
-
-    public override ImmutableArray<string> AllowedAnnotations => [];
 
     /// <summary>False, because clients must not use a topic that is being restored.</summary>
     public bool StaysReadyWhileHeld => false;

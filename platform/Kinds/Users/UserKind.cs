@@ -19,7 +19,7 @@ using GitOpsKafka.Platform.Tenancy;
 namespace GitOpsKafka.Platform.Kinds.Users;
 
 /// <summary>The definition of <see cref="KafkaUser"/>, a principal with its credentials, ACLs and quotas.</summary>
-public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, ITenantKind, IProfiledKind
+public sealed class UserKind : ServerObjectKind<KafkaUser>, ILocallyPlannedKind, ITenantKind, IProfiledKind
 {
     private UserKind()
         : base("kafkausers") { }
@@ -41,18 +41,8 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
             .OrKind(ExternalKafkaCluster.KindName)
             .InAnyNamespace();
 
-    public override ImmutableArray<ReferenceField> OtherReferences => [];
-
-    public override ScalePaths? Scale => null;
-
-    public override KindCategory Category => KindCategory.ServerObject;
-
     public override DeletionPolicy Deletion { get; } =
         new(RiskClass.Safe, ProtectionRule.General, NeedsTeardown: true) { Destroys = DestructibleType.Credential };
-
-    public override ImmutableArray<ResourceType> GeneratedTypes => [];
-
-    public override ImmutableArray<ResourceType> WatchedTypes => [];
 
     public override ImmutableArray<string> AllowedAnnotations { get; } = [MetadataKeys.Rotate];
 
