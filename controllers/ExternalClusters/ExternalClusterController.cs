@@ -7,7 +7,7 @@ namespace GitOpsKafka.Controllers.ExternalClusters;
 
 /// <summary>Applies and deletes an ExternalKafkaCluster. It sets the quotas once the resource is applied.</summary>
 internal sealed class ExternalClusterController(ReportingApplier resources, ObjectWriter writer, QuotaWriter quotas)
-    : ConnectionController(ExternalKafkaCluster.KindName, resources, writer)
+    : ConnectionController<ExternalKafkaCluster>(resources, writer)
 {
     public override async Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken)
     {

@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.ExternalServices;
@@ -9,7 +10,7 @@ internal static class ExternalServiceModule
 {
     public static IServiceCollection AddExternalServiceModule(this IServiceCollection services) =>
         services
-            .AddKindController<ExternalRegistryController>()
-            .AddKindController<ExternalConnectController>()
+            .AddKindController<ConnectionController<ExternalSchemaRegistry>>()
+            .AddKindController<ConnectionController<ExternalKafkaConnect>>()
             .AddLoop<ExternalRegistryLoop>();
 }

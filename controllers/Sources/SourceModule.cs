@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Sources;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.Sources;
@@ -7,5 +8,5 @@ namespace GitOpsKafka.Controllers.Sources;
 internal static class SourceModule
 {
     public static IServiceCollection AddSourceModule(this IServiceCollection services) =>
-        services.AddKindController<SourceController>();
+        services.AddKindController<ConnectionController<GitSource>>();
 }

@@ -1,16 +1,16 @@
-using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
-namespace GitOpsKafka.Controllers.ExternalClusters;
+namespace GitOpsKafka.Controllers.Runner;
 
 /// <summary>
-/// Applies and deletes the resource of an external server. That needs no response from the server, so a wrong address
-/// can always be corrected.
+/// Applies and deletes the resource of an external server or a repository. That needs no response from the server, so a
+/// wrong address can always be corrected.
 /// </summary>
-internal abstract class ConnectionController(string kind, ReportingApplier resources, ObjectWriter writer)
-    : IKindController
+internal class ConnectionController<T>(ReportingApplier resources, ObjectWriter writer) : IKindController
+    where T : Resource
 {
-    public string Kind => kind;
+    public string Kind => typeof(T).Name;
 
     public virtual Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken) =>
         resources.ApplyAsync(run, cancellationToken);
@@ -21,6 +21,6 @@ internal abstract class ConnectionController(string kind, ReportingApplier resou
         return run.Complete();
     }
 
-    /// <summary>Reports nothing, because the status belongs to the loop that checks the connection.</summary>
+    /// <summary>Reports nothing, because the status belongs to the loop or the reconciler that connects.</summary>
     public Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) => Task.CompletedTask;
 }
