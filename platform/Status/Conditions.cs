@@ -15,6 +15,16 @@ public static class Conditions
     /// <summary>Returns the conditions of a live GitOpsKafka resource; empty if it has no status.</summary>
     public static List<Condition> Of(KubeObject live) => live.Status.Read<List<Condition>>("conditions") ?? [];
 
+    /// <summary>Returns a status that reports the health for the generation and the commit of a live resource.</summary>
+    public static TStatus NextStatus<TStatus>(TStatus previous, KubeObject live, Health health, DateTimeOffset now)
+        where TStatus : ResourceStatus =>
+        previous with
+        {
+            ObservedGeneration = live.Generation,
+            Conditions = Next(previous.Conditions, health, live.Generation, now),
+            Commit = live.Annotation(MetadataKeys.Commit),
+        };
+
     /// <summary>Returns the conditions for a health state.</summary>
     /// <param name="previous">
     /// The previous conditions. A condition whose status is unchanged keeps its transition time.

@@ -29,6 +29,12 @@ public sealed record Work(string Step, BlockReason? Failure = null)
 
     public string Describe() => WaitingFor is null ? Step : $"{Step}; waiting for {WaitingFor}";
 
+    /// <summary>Returns the health that reports the failure, the hold or the progress of this work.</summary>
+    public Health ToHealth() =>
+        Failure is { } failure
+            ? new Health.Stalled(failure.Code, failure.Explanation)
+            : Hold?.ToHealth() ?? ToProgress();
+
     /// <summary>Returns the health while this work is in progress.</summary>
     public Health ToProgress()
     {

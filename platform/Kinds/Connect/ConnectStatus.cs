@@ -27,16 +27,8 @@ public static class ConnectStatus
     {
         var previous = connect.Status ?? new KafkaConnectStatus();
         var workers = observed.Find(ConnectRenderer.StatefulSetKeyOf(connect.Key));
-        return previous with
+        return Conditions.NextStatus(previous, live, HealthOf(live, connect, observed, workers, work), now) with
         {
-            ObservedGeneration = live.Generation,
-            Conditions = Conditions.Next(
-                previous.Conditions,
-                HealthOf(live, connect, observed, workers, work),
-                live.Generation,
-                now
-            ),
-            Commit = live.Annotation(MetadataKeys.Commit),
             Replicas = workers?.Status.Replicas ?? 0,
             ReadyReplicas = workers?.Status.ReadyReplicas ?? 0,
             Selector = $"{MetadataKeys.Cluster}={ConnectRenderer.LabelOf(connect.Metadata.Name)}",
@@ -69,9 +61,7 @@ public static class ConnectStatus
         KubeObject? workers,
         Work? work
     ) =>
-        work is { Failure: { } failure } ? new Health.Stalled(failure.Code, failure.Explanation)
-        : work is { Hold: { } hold } ? hold.ToHealth()
-        : work is not null ? work.ToProgress()
+        work is not null ? work.ToHealth()
         : ConnectReferences.Of(connect, observed, out var missing) is null
             ? new Health.Retrying(
                 ReconcileProgress.ClusterNotFound,

@@ -42,12 +42,7 @@ public static class ConnectorStatus
     public static KafkaConnectorStatus Of(KubeObject live, Health health, DateTimeOffset now)
     {
         var previous = ResourceJson.TryRead<KafkaConnector>(live.Json)?.Status ?? new KafkaConnectorStatus();
-        return previous with
-        {
-            ObservedGeneration = live.Generation,
-            Conditions = Conditions.Next(previous.Conditions, health, live.Generation, now),
-            Commit = live.Annotation(MetadataKeys.Commit),
-        };
+        return Conditions.NextStatus(previous, live, health, now);
     }
 
     /// <summary>Returns the status of a connector that has the desired configuration in Kafka Connect.</summary>

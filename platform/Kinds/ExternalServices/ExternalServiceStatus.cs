@@ -13,11 +13,6 @@ public record ExternalServiceStatus : ResourceStatus
         where T : ExternalServiceStatus, new()
     {
         var previous = live.Status.Json?.Deserialize<T>(ResourceJson.Options) ?? new T();
-        return previous with
-        {
-            ObservedGeneration = live.Generation,
-            Conditions = Status.Conditions.Next(previous.Conditions, health, live.Generation, now),
-            Commit = live.Annotation(MetadataKeys.Commit),
-        };
+        return Status.Conditions.NextStatus(previous, live, health, now);
     }
 }

@@ -1,7 +1,6 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Groups;
@@ -16,16 +15,8 @@ public static class GroupStatus
     private const string ResetUnconfirmed = nameof(ResetUnconfirmed);
 
     /// <summary>Returns the previous status with another health.</summary>
-    public static KafkaGroupStatus Of(KubeObject live, Health health, DateTimeOffset now)
-    {
-        var previous = Read(live) ?? new KafkaGroupStatus();
-        return previous with
-        {
-            ObservedGeneration = live.Generation,
-            Conditions = Conditions.Next(previous.Conditions, health, live.Generation, now),
-            Commit = live.Annotation(MetadataKeys.Commit),
-        };
-    }
+    public static KafkaGroupStatus Of(KubeObject live, Health health, DateTimeOffset now) =>
+        Conditions.NextStatus(Read(live) ?? new KafkaGroupStatus(), live, health, now);
 
     /// <summary>Returns the status of a group whose configuration is up to date and whose reset has a result.</summary>
     /// <param name="finished">The record of the reset. Null if the manifest has no reset.</param>

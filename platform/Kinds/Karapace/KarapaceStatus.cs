@@ -39,7 +39,7 @@ public static class KarapaceStatus
         // failure must be cleared here.
         var arePodsReady = idleHealth is Health.Ready or Health.Retrying { IsRetryPending: true };
         var health = MissingParent.HealthOf(live, observed)
-            ?? (work is null || (work.IsRetried && arePodsReady) ? idleHealth : HealthDuringWork(work));
+            ?? (work is null || (work.IsRetried && arePodsReady) ? idleHealth : work.ToHealth());
         HttpServiceStatus status = identity.Resource is SchemaRegistry registry
             ? new SchemaRegistryStatus
             {
@@ -82,14 +82,6 @@ public static class KarapaceStatus
         live.Key.Type == ResourceKinds.Registries
             ? ResourceJson.TryRead<SchemaRegistry>(live.Json)
             : ResourceJson.TryRead<RestProxy>(live.Json);
-
-    private static Health HealthDuringWork(Work work) =>
-        work switch
-        {
-            { Failure: { } failure } => new Health.Stalled(failure.Code, failure.Explanation),
-            { Hold: { } hold } => hold.ToHealth(),
-            _ => work.ToProgress(),
-        };
 
     /// <summary>
     /// Returns the health while no worker is known to be applying a change. A generation becomes ready only after all

@@ -15,13 +15,7 @@ public static class SubjectStatus
     public static SchemaStatus Of(KubeObject live, Health health, DateTimeOffset now)
     {
         var previous = ResourceJson.TryRead<Schema>(live.Json)?.Status ?? new SchemaStatus();
-        return previous with
-        {
-            ObservedGeneration = live.Generation,
-            Conditions = Conditions.Next(previous.Conditions, health, live.Generation, now),
-            Commit = live.Annotation(MetadataKeys.Commit),
-            RejectedAtLevel = null,
-        };
+        return Conditions.NextStatus(previous, live, health, now) with { RejectedAtLevel = null };
     }
 
     /// <summary>Returns the status of a schema that is registered.</summary>

@@ -14,12 +14,7 @@ public static class UserStatus
     public static KafkaUserStatus Of(KubeObject live, Health health, DateTimeOffset now)
     {
         var previous = ResourceJson.TryRead<KafkaUser>(live.Json)?.Status ?? new KafkaUserStatus();
-        return previous with
-        {
-            ObservedGeneration = live.Generation,
-            Conditions = Conditions.Next(previous.Conditions, health, live.Generation, now),
-            Commit = live.Annotation(MetadataKeys.Commit),
-        };
+        return Conditions.NextStatus(previous, live, health, now);
     }
 
     /// <summary>Returns the status of a user that is in the desired state.</summary>
