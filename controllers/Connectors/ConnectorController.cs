@@ -27,10 +27,8 @@ internal sealed class ConnectorController(
     OffsetChanger offsets,
     ConnectorRestarter restarts,
     DeletionGate gate
-) : DependentController(resources, cache), IRetriedController
+) : ServerObjectController<KafkaConnector>(resources, cache, status)
 {
-    public override string Kind => KafkaConnector.KindName;
-
     public override ChangeRun CreateRun(RunContext context, DesiredResource desired) =>
         new ConnectorRun(context, desired);
 
@@ -47,13 +45,13 @@ internal sealed class ConnectorController(
         );
     }
 
-    public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
-        status.WriteAsync(run.Resource, live => ConnectorStatus.Of(live, health, status.Now), cancellationToken);
-
-    public object StatusOf(KubeObject live, Health health, DateTimeOffset now) => ConnectorStatus.Of(live, health, now);
+    public override object StatusOf(KubeObject live, Health health, DateTimeOffset now) =>
+        ConnectorStatus.Of(live, health, now);
 
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
-        ConnectorStatus.WithoutConnect(live, observed, now);
+        base.StatusWithoutParent(live, observed, now) is KafkaConnectorStatus waiting
+            ? ConnectorOutages.WithUnknownState(waiting)
+            : null;
 
     protected override bool MayBeBlockedByServer(DesiredResource desired) =>
         base.MayBeBlockedByServer(desired) || ((KafkaConnector)desired.Value).Spec.PreservedConfig is { Count: > 0 };
@@ -87,9 +85,9 @@ internal sealed class ConnectorController(
         if (ServerPolicy.Of(connector.ConnectKey, observed).IsReadOnly)
         {
             var found = observed.Connectors[connector.ConnectKey].GetValueOrDefault(connector.ConnectorName);
-            await status.WriteAsync(
+            await Status.WriteAsync(
                 run.Resource,
-                live => ObservedConnectors.StatusOf(live, connector, found, status.Now) with { OnlyObserved = true },
+                live => ObservedConnectors.StatusOf(live, connector, found, Status.Now) with { OnlyObserved = true },
                 cancellationToken
             );
             return run.Complete(observed);
@@ -126,7 +124,7 @@ internal sealed class ConnectorController(
             || !ConnectorConfig.IsApplied(connector, view)
         )
             return ConnectorWriter.WaitUntilApplied(connector.ConnectKey);
-        await status.WriteAsync(
+        await Status.WriteAsync(
             run.Resource,
             live =>
                 ConnectorStatus.FromView(
@@ -134,7 +132,7 @@ internal sealed class ConnectorController(
                     view,
                     restarts: 0,
                     connector.Spec.AutoRestart is not null,
-                    status.Now,
+                    Status.Now,
                     record
                 ) with
                 {

@@ -22,14 +22,12 @@ internal sealed class GroupController(
     OffsetResetter resetter,
     PolicyReader policies,
     StatusWriter status
-) : DependentController(resources, cache), IRetriedController
+) : ServerObjectController<KafkaGroup>(resources, cache, status)
 {
     private static readonly StepResult WaitForReport = new StepResult.Requeue(
         "Progressing",
         "waiting for Kafka to report the new configuration"
     );
-
-    public override string Kind => KafkaGroup.KindName;
 
     public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaGroup)desired.Value).ClusterKey;
 
@@ -56,15 +54,8 @@ internal sealed class GroupController(
         }
     }
 
-    public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
-        status.WriteAsync(run.Resource, live => GroupStatus.Of(live, health, status.Now), cancellationToken);
-
-    public object StatusOf(KubeObject live, Health health, DateTimeOffset now) => GroupStatus.Of(live, health, now);
-
-    public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
-        MissingParent.HealthOf(live, observed) is { } health && ResourceJson.TryRead<KafkaGroup>(live.Json) is not null
-            ? GroupStatus.Of(live, health, now)
-            : null;
+    public override object StatusOf(KubeObject live, Health health, DateTimeOffset now) =>
+        GroupStatus.Of(live, health, now);
 
     protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
     {
@@ -111,9 +102,9 @@ internal sealed class GroupController(
         if (wait is not null)
             return wait;
 
-        await status.WriteAsync(
+        await Status.WriteAsync(
             run.Resource,
-            live => GroupStatus.Settled(live, group, reset, status.Now),
+            live => GroupStatus.Settled(live, group, reset, Status.Now),
             cancellationToken
         );
         return run.Resource.Live?.FindTrueCondition("Stalled") is { } stalled
@@ -136,10 +127,10 @@ internal sealed class GroupController(
         var admin = kafka.For(group.ClusterKey);
         await admin.ValidateGroupConfigAsync(effect.Group, effect.Changes, cancellationToken);
         var health = new Health.Progressing("Progressing", "the configuration is being changed");
-        await status.WriteAsync(
+        await Status.WriteAsync(
             run.Resource,
             live =>
-                GroupStatus.Of(live, health, status.Now) with
+                GroupStatus.Of(live, health, Status.Now) with
                 {
                     ConfigKeys = GroupPlanning.ManagedKeysOf(group, live),
                 },

@@ -26,10 +26,8 @@ internal sealed class SchemaController(
     SchemaIdTracker ids,
     PolicyReader policies,
     VerifiedWriter verified
-) : DependentController(resources, cache), IRetriedController
+) : ServerObjectController<Schema>(resources, cache, status)
 {
-    public override string Kind => Schema.KindName;
-
     public override ResourceKey ParentOf(DesiredResource desired) => ((Schema)desired.Value).RegistryKey;
 
     public override async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
@@ -48,13 +46,8 @@ internal sealed class SchemaController(
             cancellationToken
         );
 
-    public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
-        status.WriteAsync(run.Resource, live => SubjectStatus.Of(live, health, status.Now), cancellationToken);
-
-    public object StatusOf(KubeObject live, Health health, DateTimeOffset now) => SubjectStatus.Of(live, health, now);
-
-    public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
-        SubjectStatus.WithoutRegistry(live, observed, now);
+    public override object StatusOf(KubeObject live, Health health, DateTimeOffset now) =>
+        SubjectStatus.Of(live, health, now);
 
     /// <summary>Only a worker checks the IDs for a new Schema, so only its resource can report their loss.</summary>
     protected override bool MayBeBlockedByServer(DesiredResource desired) => false;
@@ -96,9 +89,9 @@ internal sealed class SchemaController(
         var change = run.Plan(observed);
         if (change?.Blocked is { } blocked)
         {
-            await status.WriteAsync(
+            await Status.WriteAsync(
                 run.Resource,
-                live => SubjectStatus.Blocked(live, blocked, state.Ids?.Loss, status.Now),
+                live => SubjectStatus.Blocked(live, blocked, state.Ids?.Loss, Status.Now),
                 cancellationToken
             );
             return new StepResult.Failed(blocked);
@@ -148,10 +141,10 @@ internal sealed class SchemaController(
         }
         catch (ServerApiException rejection) when (rejection.IsRejection)
         {
-            await status.WriteAsync(
+            await Status.WriteAsync(
                 run.Resource,
                 live =>
-                    SubjectStatus.Rejected(live, rejection.Message, state.LatestVersionOf(schema), status.Now) with
+                    SubjectStatus.Rejected(live, rejection.Message, state.LatestVersionOf(schema), Status.Now) with
                     {
                         RejectedAtLevel = state.List?.Compatibility,
                     },
@@ -184,7 +177,7 @@ internal sealed class SchemaController(
 
         var subject = (registration, state.LatestVersionOf(schema));
         var statusOf = await ids.RecordAsync(schema, SchemaIdTracker.StatusOf(run), subject, check, cancellationToken);
-        await status.WriteAsync(
+        await Status.WriteAsync(
             run.Resource,
             live => statusOf(live) with { OnlyObserved = state.Policy.IsReadOnly ? true : null },
             cancellationToken

@@ -31,10 +31,8 @@ internal sealed class TopicController(
     PolicyReader policies,
     VerifiedWriter verified,
     StatusWriter status
-) : DependentController(resources, cache), IRetriedController
+) : ServerObjectController<KafkaTopic>(resources, cache, status)
 {
-    public override string Kind => KafkaTopic.KindName;
-
     public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaTopic)desired.Value).ClusterKey;
 
     public override async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)
@@ -63,14 +61,8 @@ internal sealed class TopicController(
             (new TopicEffect.DeleteTopic(topic.TopicName), new ExternalEffect.KeepTopic(topic.TopicName));
     }
 
-    public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
-        WriteStatusAsync(run, view: null, health, cancellationToken);
-
-    public object StatusOf(KubeObject live, Health health, DateTimeOffset now) =>
+    public override object StatusOf(KubeObject live, Health health, DateTimeOffset now) =>
         TopicStatus.Of(live, view: null, health, now);
-
-    public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
-        TopicStatus.WithoutCluster(live, observed, now);
 
     protected override async Task<StepResult?> CheckAsync(ChangeRun run, CancellationToken cancellationToken) =>
         await partitionLimit.CheckAsync(run, cancellationToken) ?? await budgets.CheckAsync(run, cancellationToken);
@@ -112,9 +104,9 @@ internal sealed class TopicController(
             && rest?.Blocked is null
             && rest?.Effects.Any(effect => effect is TopicEffect or AdoptRecreatedTopic) != true
         )
-            return status.WriteAsync(
+            return Status.WriteAsync(
                 run.Resource,
-                live => TopicStatus.UpToDate(live, view, factor: null, status.Now),
+                live => TopicStatus.UpToDate(live, view, factor: null, Status.Now),
                 cancellationToken
             );
         return ReportAsync(run, unfinished, cancellationToken);
@@ -195,9 +187,9 @@ internal sealed class TopicController(
             ? await replicator.ConfirmFactorAsync(run, observed, view, cancellationToken)
             : null;
         var spec = run.Desired.IsUnmanaged ? run.Desired.Applied.ToNode()["spec"]?.ToJsonString() : null;
-        await status.WriteAsync(
+        await Status.WriteAsync(
             run.Resource,
-            live => TopicStatus.UpToDate(live, view, factor, status.Now) with { ConfirmedSpec = spec },
+            live => TopicStatus.UpToDate(live, view, factor, Status.Now) with { ConfirmedSpec = spec },
             cancellationToken
         );
         return run.Complete(observed);
@@ -363,7 +355,7 @@ internal sealed class TopicController(
             : null;
 
     private Task WriteStatusAsync(Run run, TopicView? view, Health health, CancellationToken cancellationToken) =>
-        status.WriteAsync(run.Resource, live => TopicStatus.Of(live, view, health, status.Now), cancellationToken);
+        Status.WriteAsync(run.Resource, live => TopicStatus.Of(live, view, health, Status.Now), cancellationToken);
 
     private static TopicView? ViewOf(KafkaTopic topic, ObservedState observed) =>
         observed.Topics[topic.ClusterKey].GetValueOrDefault(topic.TopicName);

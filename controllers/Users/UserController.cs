@@ -44,10 +44,8 @@ internal sealed class UserController(
     PolicyGuard guard,
     ResourceRecords records,
     UserReader reader
-) : DependentController(resources, cache), IRetriedController
+) : ServerObjectController<KafkaUser>(resources, cache, status)
 {
-    public override string Kind => KafkaUser.KindName;
-
     public override ChangeRun CreateRun(RunContext context, DesiredResource desired) => new UserRun(context, desired);
 
     public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaUser)desired.Value).ClusterKey;
@@ -59,13 +57,8 @@ internal sealed class UserController(
             cancellationToken
         );
 
-    public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
-        status.WriteAsync(run.Resource, live => UserStatus.Of(live, health, status.Now), cancellationToken);
-
-    public object StatusOf(KubeObject live, Health health, DateTimeOffset now) => UserStatus.Of(live, health, now);
-
-    public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
-        UserStatus.WithoutCluster(live, observed, now);
+    public override object StatusOf(KubeObject live, Health health, DateTimeOffset now) =>
+        UserStatus.Of(live, health, now);
 
     protected override Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken) =>
         reader.ObserveAsync(run, (KafkaUser)run.Desired.Value, cancellationToken);
@@ -86,9 +79,9 @@ internal sealed class UserController(
         if (await predecessors.CompleteRenameAsync(run, cancellationToken) is not { } name)
             return null;
         var health = new Health.Progressing("Progressing", $"replacing Secret {name}");
-        await status.WriteAsync(
+        await Status.WriteAsync(
             run.Resource,
-            live => UserStatus.Of(live, health, status.Now) with { Secret = name },
+            live => UserStatus.Of(live, health, Status.Now) with { Secret = name },
             cancellationToken
         );
         return null;
@@ -213,10 +206,10 @@ internal sealed class UserController(
                 run.RecordOnce(former);
         }
 
-        await status.WriteAsync(
+        await Status.WriteAsync(
             run.Resource,
             current =>
-                UserStatus.Ready(current, user.UserName, credential, status.Now) with
+                UserStatus.Ready(current, user.UserName, credential, Status.Now) with
                 {
                     // The Secret loop must not report this, because Kafka may not have the Secret's password yet.
                     PasswordRevision = credential?.PasswordRevision,
@@ -315,10 +308,10 @@ internal sealed class UserController(
     private Task ClaimPasswordAsync(ChangeRun run, KafkaUser user, bool isNew, CancellationToken cancellationToken)
     {
         var health = new Health.Progressing("Progressing", $"setting the password of user {user.UserName}");
-        return status.WriteAsync(
+        return Status.WriteAsync(
             run.Resource,
             live =>
-                UserStatus.Of(live, health, status.Now) with
+                UserStatus.Of(live, health, Status.Now) with
                 {
                     UserName = isNew ? user.UserName : live.Status.UserName,
                     Secret = UserSecrets.KeyOf(user).Name,

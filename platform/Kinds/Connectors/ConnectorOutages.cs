@@ -75,7 +75,7 @@ public static class ConnectorOutages
     }
 
     /// <summary>A missing state stays missing, because a state marks a connector as adopted.</summary>
-    internal static KafkaConnectorStatus WithUnknownState(KafkaConnectorStatus status) =>
+    public static KafkaConnectorStatus WithUnknownState(KafkaConnectorStatus status) =>
         status with
         {
             State = status.State is null ? null : UnknownState,

@@ -90,13 +90,6 @@ public static class ConnectorStatus
         DateTimeOffset now
     ) => FromView(live, view, HealthAfterRestart(Redact(live, view)), restarts, now);
 
-    /// <inheritdoc cref="MissingParent.HealthOf"/>
-    public static KafkaConnectorStatus? WithoutConnect(KubeObject live, ObservedState observed, DateTimeOffset now) =>
-        MissingParent.HealthOf(live, observed) is { } health
-        && ResourceJson.TryRead<KafkaConnector>(live.Json) is not null
-            ? ConnectorOutages.WithUnknownState(Of(live, health, now))
-            : null;
-
     /// <summary>A connector whose attempts to generate tasks fail stays RUNNING, and Connect keeps retrying.</summary>
     private static bool LacksTasks(ConnectorView view) =>
         view is { TargetState: ConnectorState.Running, Tasks.IsEmpty: true }

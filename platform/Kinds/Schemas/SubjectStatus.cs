@@ -81,12 +81,6 @@ public static class SubjectStatus
             ? live.ConditionSince("Ready")?.ToString("O", CultureInfo.InvariantCulture)
             : null;
 
-    /// <inheritdoc cref="MissingParent.HealthOf"/>
-    public static SchemaStatus? WithoutRegistry(KubeObject live, ObservedState observed, DateTimeOffset now) =>
-        MissingParent.HealthOf(live, observed) is { } health && ResourceJson.TryRead<Schema>(live.Json) is not null
-            ? Of(live, health, now)
-            : null;
-
     /// <summary>
     /// Omits Reconciling and Stalled, because no change is in progress or has failed. The planner then still treats a
     /// difference as drift.

@@ -69,16 +69,6 @@ public static class TopicStatus
         };
     }
 
-    /// <summary>
-    /// Returns the status of a topic whose cluster does not exist or is being deleted. Returns null if the cluster
-    /// exists, or if the topic cannot be deserialized, because its previous status is then unknown.
-    /// </summary>
-    /// <inheritdoc cref="MissingParent.HealthOf"/>
-    public static KafkaTopicStatus? WithoutCluster(KubeObject live, ObservedState observed, DateTimeOffset now) =>
-        MissingParent.HealthOf(live, observed) is { } health && ResourceJson.TryRead<KafkaTopic>(live.Json) is not null
-            ? Of(live, null, health, now)
-            : null;
-
     /// <summary>Returns the health of a topic whose cluster has the mode Observe.</summary>
     public static Health HealthWhileObserved(KafkaTopic topic, TopicView? view) =>
         view is null

@@ -1,5 +1,4 @@
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
@@ -41,10 +40,4 @@ public static class UserStatus
                     ? CredentialsStatus.Read(live)
                     : credential?.Names,
         };
-
-    /// <inheritdoc cref="MissingParent.HealthOf"/>
-    public static KafkaUserStatus? WithoutCluster(KubeObject live, ObservedState observed, DateTimeOffset now) =>
-        MissingParent.HealthOf(live, observed) is { } health && ResourceJson.TryRead<KafkaUser>(live.Json) is not null
-            ? Of(live, health, now)
-            : null;
 }

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Status;
@@ -55,11 +56,8 @@ public sealed class KarapaceStatusTests
     {
         var world = new World().Has(World.Subject());
 
-        var status = SubjectStatus.WithoutRegistry(
-            world.GetLive(World.Subject().Key),
-            world.Observed,
-            DateTimeOffset.UnixEpoch
-        )!;
+        var live = world.GetLive(World.Subject().Key);
+        var status = SubjectStatus.Of(live, MissingParent.HealthOf(live, world.Observed)!, DateTimeOffset.UnixEpoch);
 
         Assert.Equal(["Ready False ClusterNotFound", "Reconciling True ClusterNotFound"], Conditions(status));
         Assert.StartsWith(

@@ -66,10 +66,11 @@ public sealed class TopicStatusTests
 
     private static void Terminating(JsonObject json) => json["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z";
 
-    private static KafkaTopicStatus? StatusWithoutCluster(World world) =>
-        TopicStatus.WithoutCluster(
-            world.Observed.Find(World.Topic().Manifest.Key)!,
-            world.Observed,
-            DateTimeOffset.UnixEpoch
-        );
+    private static KafkaTopicStatus? StatusWithoutCluster(World world)
+    {
+        var live = world.Observed.Find(World.Topic().Manifest.Key)!;
+        return MissingParent.HealthOf(live, world.Observed) is { } health
+            ? TopicStatus.Of(live, view: null, health, DateTimeOffset.UnixEpoch)
+            : null;
+    }
 }
