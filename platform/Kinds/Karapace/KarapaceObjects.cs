@@ -67,8 +67,7 @@ internal sealed record KarapaceObjects(ImmutableArray<ChildDifference> Outdated,
 
     private static Resource? Find(ResourceKey key, ObservedState observed)
     {
-        var objectKey = ResourceKinds.ObjectOf(key);
-        if (!observed.Objects.TryGetValue(objectKey.Type, out var all) || !all.TryGetValue(objectKey, out var live))
+        if (observed.FindIfObserved(ResourceKinds.ObjectOf(key)) is not { } live)
             return null;
         return key.Kind switch
         {

@@ -100,12 +100,7 @@ public sealed class DeclaredObjects
         if (topic == $"{prefix}checkpoints.internal" || topic == $"mm2-offset-syncs.{prefix}internal")
             return true;
 
-        string[] sources = topic.StartsWith(prefix, StringComparison.Ordinal)
-            ? [topic, topic[prefix.Length..]]
-            : [topic];
-        return sources.Any(source =>
-            mirror.Spec.Topics.Matches(source) && MirrorSelection.TargetNameOf(mirror, source) == topic
-        );
+        return MirrorSelection.SourceNamesOf(mirror, topic).Any(mirror.Spec.Topics.Matches);
     }
 
     private void Add(Resource resource)

@@ -91,11 +91,6 @@ internal sealed record BackupInputs(
         ];
 
     private static T? Read<T>(ResourceKey key, ObservedState observed)
-        where T : Resource
-    {
-        var objectKey = ResourceKinds.ObjectOf(key);
-        return observed.Objects.GetValueOrDefault(objectKey.Type)?.GetValueOrDefault(objectKey) is { } live
-            ? ResourceJson.TryRead<T>(live.Json)
-            : null;
-    }
+        where T : Resource =>
+        observed.FindIfObserved(ResourceKinds.ObjectOf(key)) is { } live ? ResourceJson.TryRead<T>(live.Json) : null;
 }
