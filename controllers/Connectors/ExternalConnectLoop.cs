@@ -20,8 +20,12 @@ internal sealed class ExternalConnectLoop(
     ConnectorMonitor connectors
 ) : ServerCheckLoop(options, ResourceKinds.ExternalConnects)
 {
-    protected override Task CheckAsync(WorkItem item, CancellationToken cancellationToken) =>
-        reporter.CheckServiceAsync(item.Live, key => MonitorAsync(key, cancellationToken), cancellationToken);
+    protected override async Task CheckAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        var health = await ServiceChecks.ProbeAsync(item.Live, key => MonitorAsync(key, cancellationToken));
+        var status = ExternalServiceStatus.Of<ExternalServiceStatus>(item.Live, health, reporter.Now);
+        await reporter.ReportAsync(item.Live, status, cancellationToken);
+    }
 
     private async Task MonitorAsync(ResourceKey connect, CancellationToken cancellationToken)
     {

@@ -1,6 +1,4 @@
 using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
@@ -11,19 +9,6 @@ namespace GitOpsKafka.Controllers.ExternalServices;
 /// <summary>Checks the connection of an external registry or Connect cluster.</summary>
 internal static class ServiceChecks
 {
-    /// <summary>Sends requests to the server of a resource, and reports their result in its status.</summary>
-    public static async Task CheckServiceAsync(
-        this ConnectionReporter reporter,
-        KubeObject live,
-        Func<ResourceKey, Task> request,
-        CancellationToken cancellationToken
-    )
-    {
-        var health = await ProbeAsync(live, request);
-        var status = ExternalServiceStatus.Of<ExternalServiceStatus>(live, health, reporter.Now);
-        await reporter.ReportAsync(live, status, cancellationToken);
-    }
-
     /// <summary>Sends requests to the server of a resource, and returns their result.</summary>
     public static async Task<Health> ProbeAsync(KubeObject live, Func<ResourceKey, Task> request)
     {
