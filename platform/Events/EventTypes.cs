@@ -37,4 +37,11 @@ internal static class EventTypes
             [PlatformEvent.AdmissionReviewed.AllowedTypeName] = typeof(PlatformEvent.AdmissionReviewed),
             [PlatformEvent.AdmissionReviewed.DeniedTypeName] = typeof(PlatformEvent.AdmissionReviewed),
         }.ToFrozenDictionary();
+
+    private static readonly FrozenDictionary<Type, string> Names = ByName
+        .DistinctBy(entry => entry.Value)
+        .ToFrozenDictionary(entry => entry.Value, entry => entry.Key);
+
+    /// <summary>Returns the name of a type of event that has only one name.</summary>
+    public static string NameOf(Type type) => Names[type];
 }

@@ -11,10 +11,10 @@ namespace GitOpsKafka.Platform.Events;
 /// <summary>The data of one event in the audit log, without its envelope. A closed hierarchy. Immutable.</summary>
 public abstract record PlatformEvent
 {
-    private PlatformEvent() { }
+    private protected PlatformEvent() { }
 
     /// <summary>The CloudEvents type, such as <c>io.gitopskafka.change.requested.v1</c>.</summary>
-    public abstract string EventType { get; }
+    public virtual string EventType => EventTypes.NameOf(GetType());
 
     /// <summary>The resource that the event is about. It is the record key and the CloudEvents subject.</summary>
     public abstract ResourceKey About { get; }
@@ -49,8 +49,6 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<string>? Creations { get; init; }
 
-        public override string EventType => TypeName;
-
         public override ResourceKey About => Commit.Source;
 
         public override string EventId =>
@@ -66,8 +64,6 @@ public abstract record PlatformEvent
         /// <summary>Number of further errors that are not listed. Absent from the JSON when 0.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public int OmittedErrors { get; init; }
-
-        public override string EventType => TypeName;
 
         public override ResourceKey About => Commit.Source;
 
@@ -85,7 +81,7 @@ public abstract record PlatformEvent
         ImmutableArray<FieldDelta> Deltas,
         ImmutableArray<EffectData> Effects,
         JsonElement Manifest
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
         public const string TypeName = "io.gitopskafka.change.requested.v1";
 
@@ -156,10 +152,6 @@ public abstract record PlatformEvent
         [JsonIgnore]
         public DateTimeOffset? PublishedAt { get; init; }
 
-        public override string EventType => TypeName;
-
-        public override ResourceKey About => Resource;
-
         public override string EventId =>
             EarlierRequests == 0 ? $"{ChangeId}/requested" : $"{ChangeId}/requested/{EarlierRequests + 1}";
     }
@@ -172,7 +164,7 @@ public abstract record PlatformEvent
         CauseData Cause,
         BlockReason Reason,
         ImmutableArray<EffectData> Effects
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
         public const string TypeName = "io.gitopskafka.change.blocked.v1";
 
@@ -207,10 +199,6 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<string>? Denials { get; init; }
 
-        public override string EventType => TypeName;
-
-        public override ResourceKey About => Resource;
-
         /// <summary>
         /// Includes a hash of the reason, so that the same change is published again if its reason changes.
         /// </summary>
@@ -222,7 +210,7 @@ public abstract record PlatformEvent
     /// </summary>
     /// <param name="Reason">The reason why the change was blocked, as one word.</param>
     /// <param name="Since">When the status first reported the block, or when a creation was blocked.</param>
-    public sealed record ChangeUnblocked(ResourceKey Resource, string Reason, DateTimeOffset Since) : PlatformEvent
+    public sealed record ChangeUnblocked(ResourceKey Resource, string Reason, DateTimeOffset Since) : ResourceEvent
     {
         public const string TypeName = "io.gitopskafka.change.unblocked.v1";
 
@@ -238,10 +226,6 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public LeaderTerm? Leader { get; init; }
 
-        public override string EventType => TypeName;
-
-        public override ResourceKey About => Resource;
-
         public override string EventId => $"{Resource}/{Since:yyyyMMddTHHmmssZ}/unblocked";
     }
 
@@ -250,13 +234,9 @@ public abstract record PlatformEvent
     /// <c>status.confirmedUpdates</c> for a source that has no status.
     /// </summary>
     /// <param name="Token">Identifies the manifest and the time of the request for confirmation.</param>
-    public sealed record ChangeConfirmed(ResourceKey Resource, string Token) : PlatformEvent
+    public sealed record ChangeConfirmed(ResourceKey Resource, string Token) : ResourceEvent
     {
         public const string TypeName = "io.gitopskafka.change.confirmed.v1";
-
-        public override string EventType => TypeName;
-
-        public override ResourceKey About => Resource;
 
         public override string EventId => $"{Resource}/{Token}/confirmed";
     }
@@ -271,39 +251,27 @@ public abstract record PlatformEvent
         ResourceKey Resource,
         ImmutableArray<string> Managers,
         DateTimeOffset Since
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
         public const string TypeName = "io.gitopskafka.reconciliation.suspended.v1";
-
-        public override string EventType => TypeName;
-
-        public override ResourceKey About => Resource;
 
         public override string EventId => $"{Resource}/{Since:yyyyMMddTHHmmssZ}/suspended";
     }
 
     /// <summary>A resource or a source is no longer suspended.</summary>
     /// <param name="Since">The time at which the suspension began.</param>
-    public sealed record ReconciliationResumed(ResourceKey Resource, DateTimeOffset Since) : PlatformEvent
+    public sealed record ReconciliationResumed(ResourceKey Resource, DateTimeOffset Since) : ResourceEvent
     {
         public const string TypeName = "io.gitopskafka.reconciliation.resumed.v1";
-
-        public override string EventType => TypeName;
-
-        public override ResourceKey About => Resource;
 
         public override string EventId => $"{Resource}/{Since:yyyyMMddTHHmmssZ}/resumed";
     }
 
     /// <summary>A worker started the change.</summary>
     public sealed record ChangeStarted(string ChangeId, ResourceKey Resource, string Worker, int Attempt)
-        : PlatformEvent
+        : ResourceEvent
     {
         public const string TypeName = "io.gitopskafka.change.started.v1";
-
-        public override string EventType => TypeName;
-
-        public override ResourceKey About => Resource;
 
         public override string EventId => $"{ChangeId}/started/{Attempt}";
     }
@@ -314,7 +282,7 @@ public abstract record PlatformEvent
     /// <param name="Done">The number of completed steps.</param>
     /// <param name="Total">The total number of steps, as far as it is known.</param>
     public sealed record ChangeProgressed(string ChangeId, ResourceKey Resource, string Step, int Done, int Total)
-        : PlatformEvent
+        : ResourceEvent
     {
         public const string TypeName = "io.gitopskafka.change.progressed.v1";
 
@@ -338,10 +306,6 @@ public abstract record PlatformEvent
         /// <summary>The pod that this step of a rolling restart deletes. Null in all other events.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? RestartedPod { get; init; }
-
-        public override string EventType => TypeName;
-
-        public override ResourceKey About => Resource;
 
         /// <summary>
         /// Includes the first move, because a restart or another batch can have the same step count. A partition is in
@@ -375,17 +339,13 @@ public abstract record PlatformEvent
         ImmutableArray<string> Effects,
         long DurationMs,
         bool IsResumed
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
         public const string TypeName = "io.gitopskafka.change.applied.v1";
 
         /// <summary>What the canary measured during the change. Absent if it completed no probe in that time.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ClientImpactData? Clients { get; init; }
-
-        public override string EventType => TypeName;
-
-        public override ResourceKey About => Resource;
 
         public override string EventId => $"{ChangeId}/applied";
     }
@@ -401,7 +361,7 @@ public abstract record PlatformEvent
         string Message,
         bool IsRetried,
         int Attempt
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
         public const string TypeName = "io.gitopskafka.change.failed.v1";
 
@@ -413,16 +373,12 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ClientImpactData? Clients { get; init; }
 
-        public override string EventType => TypeName;
-
-        public override ResourceKey About => Resource;
-
         public override string EventId => $"{ChangeId}/failed/{Attempt}";
     }
 
     /// <summary>A newer change of the same resource replaced this change, or its request was withdrawn.</summary>
     /// <param name="By">The sequence number of the newer commit.</param>
-    public sealed record ChangeSuperseded(string ChangeId, ResourceKey Resource, long By) : PlatformEvent
+    public sealed record ChangeSuperseded(string ChangeId, ResourceKey Resource, long By) : ResourceEvent
     {
         public const string TypeName = "io.gitopskafka.change.superseded.v1";
 
@@ -445,21 +401,13 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public bool? IsCanceled { get; init; }
 
-        public override string EventType => TypeName;
-
-        public override ResourceKey About => Resource;
-
         public override string EventId => $"{ChangeId}/superseded";
     }
 
     /// <summary>The live state already matched the change.</summary>
-    public sealed record ChangeUnchanged(string ChangeId, ResourceKey Resource) : PlatformEvent
+    public sealed record ChangeUnchanged(string ChangeId, ResourceKey Resource) : ResourceEvent
     {
         public const string TypeName = "io.gitopskafka.change.unchanged.v1";
-
-        public override string EventType => TypeName;
-
-        public override ResourceKey About => Resource;
 
         public override string EventId => $"{ChangeId}/unchanged";
     }
@@ -473,7 +421,7 @@ public abstract record PlatformEvent
         Commit? Commit,
         ImmutableArray<string> Managers,
         ImmutableArray<FieldDelta> Deltas
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
         public const string TypeName = "io.gitopskafka.drift.detected.v1";
 
@@ -484,10 +432,6 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsUndeclared { get; init; }
 
-        public override string EventType => TypeName;
-
-        public override ResourceKey About => Resource;
-
         public override string EventId => $"{ChangeId}/drift";
     }
 
@@ -497,13 +441,9 @@ public abstract record PlatformEvent
     /// </summary>
     /// <param name="PreviousTopicId">The id that Kafka had generated for the previous topic.</param>
     /// <param name="TopicId">The id of the topic that replaced it.</param>
-    public sealed record TopicRecreated(ResourceKey Resource, string PreviousTopicId, string TopicId) : PlatformEvent
+    public sealed record TopicRecreated(ResourceKey Resource, string PreviousTopicId, string TopicId) : ResourceEvent
     {
         public const string TypeName = "io.gitopskafka.audit.recreated.v1";
-
-        public override string EventType => TypeName;
-
-        public override ResourceKey About => Resource;
 
         public override string EventId => $"{PreviousTopicId}/{TopicId}/recreated";
     }
@@ -749,7 +689,7 @@ public abstract record PlatformEvent
         ImmutableArray<string> Groups,
         bool IsDryRun,
         ImmutableArray<string> RuleIds
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
         public const string AllowedTypeName = "io.gitopskafka.admission.allowed.v1";
 
@@ -757,8 +697,16 @@ public abstract record PlatformEvent
 
         public override string EventType => IsAllowed ? AllowedTypeName : DeniedTypeName;
 
-        public override ResourceKey About => Resource;
-
         public override string EventId => $"{ReviewUid}/judged";
     }
+}
+
+/// <summary>An event that is about the resource in its field <c>resource</c>. Immutable.</summary>
+public abstract record ResourceEvent : PlatformEvent
+{
+    private protected ResourceEvent() { }
+
+    public abstract ResourceKey Resource { get; init; }
+
+    public sealed override ResourceKey About => Resource;
 }
