@@ -57,11 +57,11 @@ internal sealed class ChangeRunner(
             new RunContext(request, resource, dependency, time.GetUtcNow(), supersededToken),
             desired
         );
-        run.Controller = controller;
         var outcome = await impact.MeasureAsync(run, Dependencies.Of(desired.Manifest), () =>
             RunAsync(
+                controller,
                 run,
-                new RunWaiter(controller, run, parent, deadlines, cache, reporter, time),
+                parent,
                 async () =>
                     await waitingUpdates.CheckAsync(run, stoppingToken)
                     ?? await tenants.CheckAsync(run, stoppingToken)
@@ -70,7 +70,6 @@ internal sealed class ChangeRunner(
                     ?? await identities.CheckAsync(run, stoppingToken)
                     ?? await holds.CheckAsync(controller, run, stoppingToken)
                     ?? await ApplyAsync(controller, run, stoppingToken),
-                supersededToken,
                 stoppingToken
             )
         );
@@ -102,38 +101,36 @@ internal sealed class ChangeRunner(
         using var dependency = deadlines.StartDependencyWait(Dependencies.Of(manifest), key.Type, supersededToken);
         var run = new DeleteRun(
             new RunContext(request, new TrackedResource(key), dependency, time.GetUtcNow(), supersededToken)
-        )
-        {
-            Controller = controller,
-        };
+        );
         return await impact.MeasureAsync(run, Dependencies.Of(manifest), () =>
             RunAsync(
+                controller,
                 run,
-                new RunWaiter(controller, run, parent: null, deadlines, cache, reporter, time),
+                parent: null,
                 () => deletions.TakeAsync(controller, run, stoppingToken),
-                supersededToken,
                 stoppingToken
             )
         );
     }
 
-    private static async Task<Outcome> RunAsync(
+    private async Task<Outcome> RunAsync(
+        IKindController controller,
         Run run,
-        RunWaiter waiter,
+        ResourceKey? parent,
         Func<Task<StepResult>> takeStep,
-        CancellationToken supersededToken,
         CancellationToken stoppingToken
     )
     {
+        run.Controller = controller;
+        var waiter = new RunWaiter(controller, run, parent, deadlines, cache, reporter, time);
         using var trace = new StepTrace();
         using var writes = WriteScope.BeginChange(run);
-        Task<StepResult> TakeTracedStepAsync() => trace.RunAsync(takeStep);
         while (true)
         {
             waiter.BeginStep();
-            if (await StepAndWaitAsync(waiter, TakeTracedStepAsync, supersededToken, stoppingToken) is { } outcome)
+            if (await StepAndWaitAsync(waiter, () => trace.RunAsync(takeStep), stoppingToken) is { } outcome)
                 return WithPartialEffects(outcome, run);
-            if (waiter.IsSuperseded(supersededToken))
+            if (run.IsSuperseded)
                 return WithPartialEffects(new Outcome.Superseded(0), run);
         }
     }
@@ -161,7 +158,6 @@ internal sealed class ChangeRunner(
     private static async Task<Outcome?> StepAndWaitAsync(
         RunWaiter waiter,
         Func<Task<StepResult>> takeStep,
-        CancellationToken supersededToken,
         CancellationToken stoppingToken
     )
     {
@@ -180,12 +176,12 @@ internal sealed class ChangeRunner(
         }
         catch (AdmissionDeniedException denial)
         {
-            return await waiter.WaitForAdmissionAsync(denial, supersededToken, stoppingToken);
+            return await waiter.WaitForAdmissionAsync(denial, stoppingToken);
         }
         catch (ServerApiException failure) when (!failure.IsRejection && waiter.WaitsForServers)
         {
             var unreachable = new StepResult.Requeue(failure.Reason ?? $"{failure.Server}Unreachable", failure.Message);
-            return await waiter.WaitForDependencyAsync(unreachable, failure, supersededToken, stoppingToken);
+            return await waiter.WaitForDependencyAsync(unreachable, failure, stoppingToken);
         }
         catch (ServerApiException rejection) when (rejection.IsRejection)
         {
@@ -208,10 +204,9 @@ internal sealed class ChangeRunner(
             StepResult.Requeue { Deadline: { } deadline } rollout => await waiter.WaitForRolloutAsync(
                 rollout,
                 deadline,
-                supersededToken,
                 stoppingToken
             ),
-            StepResult.Requeue wait => await waiter.WaitForDependencyAsync(wait, null, supersededToken, stoppingToken),
+            StepResult.Requeue wait => await waiter.WaitForDependencyAsync(wait, null, stoppingToken),
             _ => throw new System.Diagnostics.UnreachableException(),
         };
     }

@@ -34,7 +34,9 @@ internal abstract class Run(RunContext context)
     public virtual bool CanBeSuperseded => true;
 
     /// <summary>Whether a newer change of the same resource is queued, and the run may end in its favor.</summary>
-    public bool IsSuperseded => context.SupersededToken.IsCancellationRequested && CanBeSuperseded;
+    public bool IsSuperseded => SupersededToken.IsCancellationRequested && CanBeSuperseded;
+
+    public CancellationToken SupersededToken => context.SupersededToken;
 
     public DateTimeOffset StartedAt => context.StartedAt;
 

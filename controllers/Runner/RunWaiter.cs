@@ -37,9 +37,6 @@ internal sealed class RunWaiter(
         run.Dependency.BeginObservation();
     }
 
-    public bool IsSuperseded(CancellationToken supersededToken) =>
-        supersededToken.IsCancellationRequested && run.CanBeSuperseded;
-
     /// <summary>Fails the change, because a server rejected it.</summary>
     public async Task<Outcome> RejectAsync(string reason, string message, CancellationToken cancellationToken)
     {
@@ -53,37 +50,32 @@ internal sealed class RunWaiter(
     public async Task<Outcome?> WaitForRolloutAsync(
         StepResult.Requeue wait,
         RolloutDeadline deadline,
-        CancellationToken supersededToken,
         CancellationToken stoppingToken
     )
     {
-        if (IsSuperseded(supersededToken))
+        if (run.IsSuperseded)
             return new Outcome.Superseded(0);
         await controller.ReportAsync(run, new Health.Progressing("Progressing", wait.Message), stoppingToken);
         _rollout.Timeout = deadline.Timeout;
         _rollout.IsSuspended = deadline.IsSuspended;
         if (deadline.IsIntentional)
             _rollout.Renew();
-        if (await _rollout.WaitWithBackoffAsync(wait.Progress, supersededToken, stoppingToken))
+        if (await _rollout.WaitWithBackoffAsync(wait.Progress, run.SupersededToken, stoppingToken))
             return null;
         return await GiveUpAsync(wait.Reason, deadline.DescribeExpiry(wait.Message), stoppingToken);
     }
 
     /// <summary>Waits until the webhook has observed the other changes of the same commit.</summary>
-    public async Task<Outcome?> WaitForAdmissionAsync(
-        AdmissionDeniedException denial,
-        CancellationToken supersededToken,
-        CancellationToken stoppingToken
-    )
+    public async Task<Outcome?> WaitForAdmissionAsync(AdmissionDeniedException denial, CancellationToken stoppingToken)
     {
         var hasOwnHealth = controller.DerivesStatusFromPods && run.Resource.Live is not null;
         if (parent is not null && !hasOwnHealth)
         {
             var wait = new StepResult.Requeue(denial.Reason, denial.Message);
-            return await WaitForDependencyAsync(wait, denial, supersededToken, stoppingToken);
+            return await WaitForDependencyAsync(wait, denial, stoppingToken);
         }
 
-        if (IsSuperseded(supersededToken))
+        if (run.IsSuperseded)
             return new Outcome.Superseded(0);
         // Topics are deleted concurrently with their cluster, whose deletion is denied until they are gone (GEN-08).
         if (run is DeleteRun)
@@ -99,7 +91,7 @@ internal sealed class RunWaiter(
             );
         _lastDenial = denial.Message;
         // The status would clear a retried failure immediately, because the live resource is healthy.
-        return await _admission.WaitWithBackoffAsync(denial.Message, supersededToken, stoppingToken)
+        return await _admission.WaitWithBackoffAsync(denial.Message, run.SupersededToken, stoppingToken)
             ? null
             : new Outcome.Failed(denial.Reason, denial.Message, IsRetried: false);
     }
@@ -109,7 +101,6 @@ internal sealed class RunWaiter(
     public async Task<Outcome?> WaitForDependencyAsync(
         StepResult.Requeue wait,
         Exception? failure,
-        CancellationToken supersededToken,
         CancellationToken stoppingToken
     )
     {
@@ -133,7 +124,7 @@ internal sealed class RunWaiter(
         var health = isParentMissing ? MissingParent.Waiting(parent!) : HealthOf(wait);
         if (IsReportDue(health) && await TryReportAsync(health, stoppingToken) is { } rejected)
             return rejected;
-        if (IsSuperseded(supersededToken))
+        if (run.IsSuperseded)
             return new Outcome.Superseded(0);
         if (liveParent is { IsTerminating: true })
             return new Outcome.Failed(
