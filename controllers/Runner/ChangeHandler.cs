@@ -46,7 +46,7 @@ internal sealed class ChangeHandler(
         var key = ResourceKinds.ObjectOf(request.Resource);
         var manifest = KubeObject.Of(key.Type, request.Manifest);
         var isDelete = request.Operation == ChangeOperation.Delete;
-        if (await IsFencedAsync(request, manifest, key, stoppingToken))
+        if (await IsFencedAsync(request, manifest, stoppingToken))
         {
             ChangeSpan.SetOutcome(new Outcome.Superseded(0));
             await reporter.ReportFencedAsync(request, stoppingToken);
@@ -71,7 +71,7 @@ internal sealed class ChangeHandler(
             ? await runner.DeleteAsync(request, supersededToken, stoppingToken)
             : await runner.ApplyAsync(
                 request,
-                DesiredOf(request, manifest, resource),
+                DesiredOf(request, manifest, resource.Live),
                 resource,
                 supersededToken,
                 stoppingToken
@@ -88,17 +88,15 @@ internal sealed class ChangeHandler(
     private async Task<bool> IsFencedAsync(
         PlatformEvent.ChangeRequested request,
         KubeObject manifest,
-        ObjectKey key,
         CancellationToken cancellationToken
     )
     {
         if (!await fence.HasTermEndedAsync(request, cancellationToken))
             return false;
-        var resource = new TrackedResource(key);
-        resource.Confirm(await kubernetes.GetAsync(key, cancellationToken));
+        var live = await kubernetes.GetAsync(ResourceKinds.ObjectOf(request.Resource), cancellationToken);
         if (request.Operation == ChangeOperation.Delete)
-            return !StartedChanges.IsDeletionContinued(resource.Live);
-        return !StartedChanges.IsContinued(request, DesiredOf(request, manifest, resource), resource.Live);
+            return !StartedChanges.IsDeletionContinued(live);
+        return !StartedChanges.IsContinued(request, DesiredOf(request, manifest, live), live);
     }
 
     /// <summary>
@@ -142,7 +140,7 @@ internal sealed class ChangeHandler(
     private static DesiredResource DesiredOf(
         PlatformEvent.ChangeRequested request,
         KubeObject manifest,
-        TrackedResource resource
+        KubeObject? live
     )
     {
         var desired = DesiredResource.FromManifest(manifest) with
@@ -152,6 +150,6 @@ internal sealed class ChangeHandler(
             File = request.File,
             ChangedIn = request.Cause.LastChangeSha ?? request.Cause.Commit.Sha,
         };
-        return Autoscaling.AdoptLiveReplicas(desired, resource.Live);
+        return Autoscaling.AdoptLiveReplicas(desired, live);
     }
 }

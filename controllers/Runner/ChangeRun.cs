@@ -108,8 +108,15 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
 
     /// <summary>Returns the result of a run that has reached the desired state.</summary>
     /// <param name="observed">Contains the live resource.</param>
-    public virtual StepResult Complete(ObservedState observed) =>
-        new StepResult.Done(SuccessOutcome.For(Request.ChangeId, CompletedSteps, observed.Find(Resource.Key)));
+    public virtual StepResult Complete(ObservedState observed)
+    {
+        // If this run did nothing, the change id annotation distinguishes a change that an earlier run completed from
+        // one that needed no work.
+        var hasChangeId = observed.Find(Resource.Key)?.Annotation(MetadataKeys.Change) == Request.ChangeId;
+        if (CompletedSteps.Count == 0 && !hasChangeId)
+            return new StepResult.Done(new Outcome.Unchanged());
+        return new StepResult.Done(new Outcome.Applied([.. CompletedSteps], IsResumed: CompletedSteps.Count == 0));
+    }
 
     /// <summary>
     /// Records the writes of one pass. Identical writes in the next pass mean that something reverts them, such as a
@@ -120,19 +127,15 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
     /// </returns>
     public string? DetectRevertedWrites(IReadOnlyCollection<Effect> writes)
     {
-        var (previous, current) = (
-            _lastWrites,
-            string.Join(
-                "; ",
-                writes.Select(write =>
-                    $"{write.Describe()} {string.Join(' ', (write as Effect.ApplyObject)?.Deltas ?? [])}"
-                )
+        var previous = _lastWrites;
+        _lastWrites = string.Join(
+            "; ",
+            writes.Select(write =>
+                $"{write.Describe()} {string.Join(' ', (write as Effect.ApplyObject)?.Deltas ?? [])}"
             )
         );
-        _lastWrites = current;
-        return current == previous
-            ? "another controller or webhook to stop reverting these writes: "
-                + $"{string.Join("; ", writes.Select(write => write.Describe()))}"
+        return _lastWrites == previous
+            ? $"another controller or webhook to stop reverting these writes: {VerifiedWriter.Describe(writes)}"
             : null;
     }
 

@@ -43,7 +43,9 @@ internal static class CrdSchema
             ["type"] = "object",
             ["properties"] = properties,
         };
-        return schema.IsSpecRequired ? With(root, "required", new JsonArray("spec")) : root;
+        if (schema.IsSpecRequired)
+            root["required"] = new JsonArray("spec");
+        return root;
     }
 
     /// <summary>
@@ -167,10 +169,4 @@ internal static class CrdSchema
         names.IsEmpty ? null : new JsonArray([.. names.Select(name => (JsonNode)name)]);
 
     private static JsonNode? ToInteger(decimal? bound) => bound is { } value ? (long)value : null;
-
-    private static JsonObject With(JsonObject json, string name, JsonNode value)
-    {
-        json[name] = value;
-        return json;
-    }
 }

@@ -39,19 +39,14 @@ internal static class HoldPlanning
     /// Plans a resource whose status reports a hold, as if the hold has ended. The server differs because the change
     /// was held, which is not drift.
     /// </summary>
-    /// <param name="planOne">Plans the resource as its kind does.</param>
-    public static Change? PlanRelease(
-        ResourceDifference difference,
-        ObservedState observed,
-        Func<ResourceDifference, Change?> planOne
-    )
+    public static Change? PlanRelease(ResourceDifference difference, ObservedState observed)
     {
         if (!CanBeApplied(difference, observed))
-            return planOne(difference);
+            return Planner.PlanOne(difference, observed);
         // The id does not depend on the view of the server, which comes and goes while the change is queued.
         var live = difference.Live!;
         var release = WithId(difference, "release", Hold.ReportedBy(live)!, ReadySince(live), live.Uid);
-        var change = planOne(release) ?? release.ToChange([], ExternalDifferences.None, null);
+        var change = Planner.PlanOne(release, observed) ?? release.ToChange([], ExternalDifferences.None, null);
         return change.Cause is Cause.FromDrift && difference.Deltas.IsEmpty
             ? change with
             {

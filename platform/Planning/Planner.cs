@@ -183,7 +183,7 @@ public static class Planner
         var scaled = Autoscaling.AdoptLiveReplicas(desired, observed.Find(desired.Manifest.Key));
         var difference = ResourceDifference.Of(scaled, commit, observed);
         if (Hold.ReportedBy(difference.Live) is not null)
-            return PlanRelease(difference, observed);
+            return HoldPlanning.PlanRelease(difference, observed);
         if (!difference.IsInProgress)
             return PlanOne(difference, observed) ?? PlanMove(difference);
         return includeInProgress ? PlanInProgress(difference, observed) : null;
@@ -198,10 +198,6 @@ public static class Planner
                 IsOnlyMove = true,
             }
             : null;
-
-    /// <summary>This is a separate method, so that its closure is not allocated for every resource.</summary>
-    private static Change? PlanRelease(ResourceDifference difference, ObservedState observed) =>
-        HoldPlanning.PlanRelease(difference, observed, release => PlanOne(release, observed));
 
     /// <summary>
     /// Plans a resource whose status reports work in progress. An object in a server has a change even if its
@@ -244,7 +240,7 @@ public static class Planner
         };
     }
 
-    private static Change? PlanOne(ResourceDifference difference, ObservedState observed)
+    internal static Change? PlanOne(ResourceDifference difference, ObservedState observed)
     {
         var desired = difference.Desired;
         if (difference.IsOwnedByOtherSource)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Sla;
 
@@ -20,13 +21,7 @@ public static class SlaText
     public static string Period(TimeSpan period)
     {
         var seconds = (long)period.TotalSeconds;
-        foreach (var (unit, length) in new[] { ('d', 86_400), ('h', 3600), ('m', 60) })
-        {
-            if (seconds > 0 && seconds % length == 0)
-                return $"{seconds / length}{unit}";
-        }
-
-        return $"{seconds}s";
+        return seconds > 0 ? Print.Duration(seconds * 1000) : $"{seconds}s";
     }
 
     /// <summary>Returns <c>availability</c> or <c>latency</c>.</summary>

@@ -28,12 +28,7 @@ internal static class DriftDetectionRules
     private static IEnumerable<Finding> Check(Resource resource)
     {
         var detection = ((IWorkloadKind)ResourceKinds.Of(resource)).DriftDetectionOf(resource);
-        return detection is null ? [] : Check(detection);
-    }
-
-    private static IEnumerable<Finding> Check(DriftDetection detection)
-    {
-        foreach (var (ruleIndex, rule) in (detection.Ignore ?? []).Index())
+        foreach (var (ruleIndex, rule) in (detection?.Ignore ?? []).Index())
         {
             var paths = FieldPath.Spec.Field("driftDetection").Field("ignore").Index(ruleIndex).Field("paths");
             foreach (var (index, text) in (rule?.Paths ?? []).Index())
