@@ -36,7 +36,7 @@ internal sealed class SchemaController(
             schema =>
                 (
                     new SchemaEffect.DeleteSubject(schema.SubjectName),
-                    new ExternalServiceEffect.KeepSubject(schema.SubjectName)
+                    new ExternalEffect.KeepSubject(schema.SubjectName)
                 ),
             cancellationToken
         )

@@ -3,7 +3,7 @@ using GitOpsKafka.Platform.Planning;
 namespace GitOpsKafka.Platform.Servers;
 
 /// <summary>
-/// An effect that leaves an external cluster unchanged where a cluster of GitOpsKafka would be written to. The name of
+/// An effect that leaves an external server unchanged where a server of GitOpsKafka would be written to. The name of
 /// each case is stored in events, so it must not change. A closed hierarchy. Immutable.
 /// </summary>
 public abstract record ExternalEffect : Effect
@@ -20,6 +20,16 @@ public abstract record ExternalEffect : Effect
     public sealed record KeepUser(string User) : ExternalEffect, IRetainEffect
     {
         public override string Describe() => $"keep the password, ACLs and quotas of user {User} in Kafka";
+    }
+
+    public sealed record KeepSubject(string Subject) : ExternalEffect, IRetainEffect
+    {
+        public override string Describe() => $"keep subject {Subject} in the registry";
+    }
+
+    public sealed record KeepConnector(string Connector) : ExternalEffect, IRetainEffect
+    {
+        public override string Describe() => $"keep connector {Connector} in Kafka Connect";
     }
 
     /// <summary>States that settings or quotas stay in Kafka although they were removed from the manifest.</summary>

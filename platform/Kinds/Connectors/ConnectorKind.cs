@@ -159,7 +159,7 @@ public sealed class ConnectorKind : ServerObjectKind<KafkaConnector>, ILocallyPl
     /// <summary>Returns what a worker deletes during the teardown, or that the connector stays.</summary>
     protected override IEnumerable<Effect> PlanDeletion(KafkaConnector resource, ObservedState observed) =>
         ServerPolicy.KeepsObjectOf(resource, observed)
-            ? [new ExternalServiceEffect.KeepConnector(resource.ConnectorName)]
+            ? [new ExternalEffect.KeepConnector(resource.ConnectorName)]
             : [new ConnectorEffect.DeleteConnector(resource.ConnectorName, [.. resource.Spec.PreservedConfig ?? []])];
 
     protected override string? GuardedNameOf(KafkaConnector resource) => resource.ConnectorName;

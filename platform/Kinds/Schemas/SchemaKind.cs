@@ -144,7 +144,7 @@ public sealed class SchemaKind
     {
         var registry = observed.Registries.GetValueOrDefault(resource.RegistryKey);
         if (ServerPolicy.KeepsObjectOf(resource, observed))
-            yield return new ExternalServiceEffect.KeepSubject(resource.SubjectName);
+            yield return new ExternalEffect.KeepSubject(resource.SubjectName);
         else if (registry is null || registry.Subjects.ContainsKey(resource.SubjectName))
             yield return new SchemaEffect.DeleteSubject(resource.SubjectName);
     }

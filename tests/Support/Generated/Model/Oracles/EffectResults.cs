@@ -48,8 +48,8 @@ internal static class EffectResults
             Effect.LeaveInKafka
             or ExternalEffect.KeepTopic
             or ExternalEffect.KeepUser
-            or ExternalServiceEffect.KeepSubject
-            or ExternalServiceEffect.KeepConnector => FindRemoved(step, resources.ObjectsOf(key)),
+            or ExternalEffect.KeepSubject
+            or ExternalEffect.KeepConnector => FindRemoved(step, resources.ObjectsOf(key)),
             _ => null,
         };
     }
