@@ -45,7 +45,7 @@ internal sealed class PodProblemLoop(IKubernetesApi kubernetes, TimeProvider tim
     {
         var (statefulSet, last) = (item.Live, item.State<LastPoll>());
         var pods = PodsOf(statefulSet, item.Observed).ToList();
-        var owner = item.Observed.Find(ResourceKinds.ObjectOf(OwnerOf(statefulSet)!));
+        var owner = item.Observed.Find(OwnerOf(statefulSet)!);
         var problems = pods.Select(pod => PodProblems.Find(pod, item.Observed, time.GetUtcNow(), owner))
             .OfType<PodProblem>()
             .ToList();

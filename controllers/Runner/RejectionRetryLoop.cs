@@ -31,7 +31,7 @@ internal sealed class RejectionRetryLoop(StatusWriter status, IEnumerable<IKindC
     {
         var live = item.Live;
         if (
-            item.Observed.Find(ResourceKinds.ObjectOf(ResourceKinds.ParentOf(live)!)) is { } server
+            item.Observed.Find(ResourceKinds.ParentOf(live)!) is { } server
             && RejectionBackoff.DueRetry(live, server, status.Now) is { } health
         )
             await status.WriteIfUnchangedAsync(

@@ -28,22 +28,15 @@ internal sealed class UncachedObserver(IKubernetesApi kubernetes)
     public static ObservedState ToObservedState(ObjectKey key, KubeObject? live)
     {
         var objects = ImmutableDictionary<ObjectKey, KubeObject>.Empty;
-        return ObservedState.Unknown with
-        {
-            Objects = ObservedState.Unknown.Objects.Add(key.Type, live is null ? objects : objects.Add(key, live)),
-        };
+        return new(ObservedState.Unknown.Objects.Add(key.Type, live is null ? objects : objects.Add(key, live)));
     }
 
     /// <summary>Returns an observation in which the given types have exactly the given objects.</summary>
     public static ObservedState ToObservedState(IEnumerable<KubeObject> objects, IEnumerable<ResourceType> types)
     {
         var byType = objects.ToLookup(found => found.Key.Type);
-        return ObservedState.Unknown with
-        {
-            Objects = types.ToImmutableDictionary(
-                type => type,
-                type => byType[type].ToImmutableDictionary(found => found.Key)
-            ),
-        };
+        return new(
+            types.ToImmutableDictionary(type => type, type => byType[type].ToImmutableDictionary(found => found.Key))
+        );
     }
 }

@@ -98,7 +98,7 @@ public class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResource, Re
     {
         foreach (var key in _consent.Approvals.Keys.Where(key => !revision.Resources.ContainsKey(key)))
         {
-            if (_observed.Find(ResourceKinds.ObjectOf(key)) is { } live && ResourceKinds.ParentOf(live) == server)
+            if (_observed.Find(key) is { } live && ResourceKinds.ParentOf(live) == server)
                 End(key);
         }
     }
@@ -169,7 +169,7 @@ public class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResource, Re
     private bool IsComplete(ResourceKey key)
     {
         var kind = ResourceKinds.Get(key.Kind);
-        return _observed.Find(ResourceKinds.ObjectOf(key)) is { IsStatusCurrent: true } live
+        return _observed.Find(key) is { IsStatusCurrent: true } live
             && ReportedProgress.Of(live).State is ProgressState.Done or ProgressState.Settling
             && ReportedBlock.Of(live) is null
             && (

@@ -167,7 +167,7 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
     private bool HasNoServer(KubeObject live) =>
         !Consent.IsAssumed
         && ResourceKinds.ParentOf(live) is { } parent
-        && observed.Find(ResourceKinds.ObjectOf(parent)) is null
+        && observed.Find(parent) is null
         && !revision.Resources.ContainsKey(parent)
         && !observed.Others.Contain(parent);
 
@@ -175,7 +175,7 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
     private bool AllowsLoss(KubeObject resource)
     {
         var cluster = ResourceKinds.ParentOf(resource) ?? ResourceKinds.ResourceOf(resource.Key);
-        if (!ThrowawayClusters.AllowsLoss(observed.Find(ResourceKinds.ObjectOf(cluster))))
+        if (!ThrowawayClusters.AllowsLoss(observed.Find(cluster)))
             return false;
         return observed
             .Others.Revisions.Prepend(revision)
@@ -198,5 +198,5 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
     private Change WithApproval(Change change) =>
         Consent.Approvals.GetValueOrDefault(change.Key) is { } granted ? change with { Approval = granted } : change;
 
-    private KubeObject LiveOf(ResourceKey key) => observed.Find(ResourceKinds.ObjectOf(key))!;
+    private KubeObject LiveOf(ResourceKey key) => observed.Find(key)!;
 }

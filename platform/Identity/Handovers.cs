@@ -63,10 +63,7 @@ public sealed class Handovers
     internal static bool IsDeclared(ResourceKey key, Revision revision, ObservedState observed) =>
         revision.Resources.ContainsKey(key)
         || observed.Others.Contain(key)
-        || (
-            observed.Find(ResourceKinds.ObjectOf(key)) is { IsTerminating: false } live
-            && UnmanagedResources.IsUnmanaged(live)
-        );
+        || (observed.Find(key) is { IsTerminating: false } live && UnmanagedResources.IsUnmanaged(live));
 
     /// <summary>Returns whether the revision's source has applied a live resource, and no source contains it.</summary>
     internal static bool IsPruned(Resource live, Revision revision, ObservedState observed) =>
@@ -77,7 +74,7 @@ public sealed class Handovers
     /// <param name="deletion">The deletion of a resource that no source contains.</param>
     internal Change Apply(Change deletion)
     {
-        var live = _observed.Find(ResourceKinds.ObjectOf(deletion.Key))!;
+        var live = _observed.Find(deletion.Key)!;
         if (Declarations.ReadServerObject(live) is not { } old || !(_live.MayBeEntitled(old) || old.IsYielding()))
             return deletion;
 
@@ -156,7 +153,7 @@ public sealed class Handovers
             .MinBy(resource =>
                 (
                     resource.IsYielding(),
-                    !DeletionDelays.HasStarted(_observed.Find(ResourceKinds.ObjectOf(resource.Key))!),
+                    !DeletionDelays.HasStarted(_observed.Find(resource.Key)!),
                     Duplicates.AgeOf(resource, _observed)
                 )
             )!;
@@ -181,7 +178,7 @@ public sealed class Handovers
         && deletion.Effects.Any(effect => effect is IRetainEffect and not Effect.LeaveInKafka);
 
     private bool IsReady(Resource successor) =>
-        _observed.Find(ResourceKinds.ObjectOf(successor.Key)) is { IsTerminating: false } live
+        _observed.Find(successor.Key) is { IsTerminating: false } live
         && (
             live.IsConditionTrue("Ready")
             || IsOnlyObserved(successor, live)

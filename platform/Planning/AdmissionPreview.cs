@@ -72,16 +72,14 @@ public sealed class AdmissionPreview(Plan plan, ObservedState observed, DateTime
         RuleSet.Validate(new RuleInput(old, desired, _related.Value) { Time = time, IsPlanned = true }).Violations;
 
     private bool HasLiveParent(DesiredResource desired) =>
-        ResourceKinds.ParentOf(desired.Manifest) is { } parent
-        && observed.Find(ResourceKinds.ObjectOf(parent)) is not null;
+        ResourceKinds.ParentOf(desired.Manifest) is { } parent && observed.Find(parent) is not null;
 
     /// <summary>
     /// Returns the live resource, or null if it does not exist or this version cannot parse it. In that case, the
     /// decision is left to the webhook.
     /// </summary>
     private Resource? FindLive(ResourceKey key) =>
-        observed.Find(ResourceKinds.ObjectOf(key)) is { } live
-        && JsonManifest.Check(ResourceKinds.Get(key.Kind), live.Json).IsEmpty
+        observed.Find(key) is { } live && JsonManifest.Check(ResourceKinds.Get(key.Kind), live.Json).IsEmpty
             ? LiveRelatedResources.Read(live)
             : null;
 }

@@ -57,9 +57,9 @@ public static class ClusterReleases
     /// <summary>Returns the live ancestor whose volumes store the object of a resource, or null.</summary>
     private static KubeObject? FindCluster(ResourceKey key, ObservedState observed)
     {
-        var live = observed.Find(ResourceKinds.ObjectOf(key));
+        var live = observed.Find(key);
         while (live is not null && ResourceKinds.Get(live.Key.Type.Kind).Deletion.Destroys != DestructibleType.Volume)
-            live = ResourceKinds.ParentOf(live) is { } parent ? observed.Find(ResourceKinds.ObjectOf(parent)) : null;
+            live = ResourceKinds.ParentOf(live) is { } parent ? observed.Find(parent) : null;
         return live;
     }
 }

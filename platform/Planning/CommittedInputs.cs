@@ -39,9 +39,7 @@ internal static class CommittedInputs
         {
             if (committed.FindIfObserved(ResourceKinds.ObjectOf(input)) is not { } live)
                 continue;
-            var predicted = ResourceKinds.Get(input.Kind).PredictStatus(live, observed, admitted);
-            var objects = committed.OfType(live.Key.Type).SetItem(live.Key, predicted);
-            committed = committed with { Objects = committed.Objects.SetItem(live.Key.Type, objects) };
+            committed = committed.With(ResourceKinds.Get(input.Kind).PredictStatus(live, observed, admitted));
         }
 
         var following = planAgain(committed).Changes.Where(IsRendering).ToList();

@@ -34,7 +34,6 @@ internal static class CommittedParents
         var key = ResourceKinds.ObjectOf(change.Key);
         var json = observed.Find(key)!.ToNode();
         json["spec"] = change.Desired!.Manifest.ToNode()["spec"]!.DeepClone();
-        var objects = observed.OfType(key.Type).SetItem(key, KubeObject.Of(key.Type, json));
-        return observed with { Objects = observed.Objects.SetItem(key.Type, objects) };
+        return observed.With(KubeObject.Of(key.Type, json));
     }
 }

@@ -61,19 +61,14 @@ public static class ConfirmedDeletions
     /// </summary>
     internal static Change ReleaseIfAwaited(Change change, ObservedState observed)
     {
-        if (
-            change.Blocked?.Code != TerminatingResources.Code
-            || !IsAwaited(observed.Find(ResourceKinds.ObjectOf(change.Key))!)
-        )
+        if (change.Blocked?.Code != TerminatingResources.Code || !IsAwaited(observed.Find(change.Key)!))
             return change;
         var deletion = Pruning.PlanOne(change.Key, change.Cause.Commit, observed)!;
         return deletion.Blocked is null ? Release(deletion, observed) : change;
     }
 
     private static Change Release(Change deletion, ObservedState observed) =>
-        ResourceKinds
-            .Get(deletion.Key.Kind)
-            .IsRemovedBeforeRecreation(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!)
+        ResourceKinds.Get(deletion.Key.Kind).IsRemovedBeforeRecreation(observed.Find(deletion.Key)!)
             ? deletion
             : Handovers.Of(deletion, Successor);
 

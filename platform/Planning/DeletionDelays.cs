@@ -53,9 +53,7 @@ public static class DeletionDelays
     internal static bool IsWaiting(Change deletion, ObservedState observed) =>
         deletion.IsScheduled
         || (
-            deletion.Blocked is not null
-            && !Handovers.IsHandover(deletion)
-            && HasStarted(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!)
+            deletion.Blocked is not null && !Handovers.IsHandover(deletion) && HasStarted(observed.Find(deletion.Key)!)
         );
 
     /// <returns>The deadline; null unless the annotation is an RFC 3339 time after the removal.</returns>
@@ -108,7 +106,7 @@ public static class DeletionDelays
             || !IsWaiting(change, observed)
         )
             return change;
-        return change with { Blocked = WithDeadline(block, observed.Find(ResourceKinds.ObjectOf(change.Key))!) };
+        return change with { Blocked = WithDeadline(block, observed.Find(change.Key)!) };
     }
 
     /// <summary>Returns the block with the deadline of a resource whose delay has started.</summary>
@@ -134,7 +132,7 @@ public static class DeletionDelays
         )
             return deletion;
 
-        var live = observed.Find(ResourceKinds.ObjectOf(deletion.Key))!;
+        var live = observed.Find(deletion.Key)!;
         var isImmediate = AncestorsOf(deletion, observed)
             .Prepend(deletion.Key)
             .Any(key => observed.Consent.Covers(key, Approval.ImmediateDeletion));
@@ -212,7 +210,7 @@ public static class DeletionDelays
 
         // A delayed deletion waits for the other resources of its object, so those must not wait for it.
         bool IsAwaited(Change deletion) =>
-            Declarations.ReadServerObject(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!) is { } resource
+            Declarations.ReadServerObject(observed.Find(deletion.Key)!) is { } resource
             && Declarations.FindOthers(resource, observed).Any(other => waiting.ContainsKey(other.Key));
     }
 
@@ -253,7 +251,7 @@ public static class DeletionDelays
         var explanation = $"the resource is deleted after {deletion.Key}, which references it";
         if (deletion.Blocked?.Code == Pending || IsWaiting(deletion, observed))
             return new BlockReason(Pending, $"{explanation} and is delayed");
-        var ready = observed.Find(ResourceKinds.ObjectOf(deletion.Key))!.FindCondition("Ready");
+        var ready = observed.Find(deletion.Key)!.FindCondition("Ready");
         return ready?.Reason == "KafkaUnreachable"
             ? new BlockReason(OrderingBlocks.DependentDeletionPending, $"{explanation} and cannot reach its server")
             : null;
@@ -286,7 +284,7 @@ public static class DeletionDelays
     private static bool CanBeHeld(Change deletion, ObservedState observed) =>
         (deletion.Blocked is null || OrderingBlocks.Contain(deletion.Blocked))
         && !Handovers.IsHandover(deletion)
-        && !HasStarted(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!);
+        && !HasStarted(observed.Find(deletion.Key)!);
 
     /// <summary>
     /// Returns the longest delay of the servers of all resources for the object, live or in any source, or null if
@@ -307,7 +305,7 @@ public static class DeletionDelays
                 observed
                     .Others.Revisions.Prepend(revision)
                     .Select(source => source.Resources.GetValueOrDefault(server)?.Manifest)
-                    .Prepend(observed.Find(ResourceKinds.ObjectOf(server)))
+                    .Prepend(observed.Find(server))
             );
         return versions
             .OfType<KubeObject>()
@@ -322,7 +320,7 @@ public static class DeletionDelays
     /// <summary>Returns a parent and its own parents, as far as they exist.</summary>
     private static IEnumerable<ResourceKey> AncestorsOf(ResourceKey? parent, ObservedState observed)
     {
-        while (parent is not null && observed.Find(ResourceKinds.ObjectOf(parent)) is { } live)
+        while (parent is not null && observed.Find(parent) is { } live)
         {
             yield return parent;
             parent = ResourceKinds.ParentOf(live);

@@ -101,8 +101,7 @@ public sealed class Holds
     }
 
     /// <summary>Returns the live object, or null if it does not exist or its type was not observed.</summary>
-    internal KubeObject? FindLive(ObjectKey key) =>
-        _observed.Objects.GetValueOrDefault(key.Type)?.GetValueOrDefault(key);
+    internal KubeObject? FindLive(ObjectKey key) => _observed.FindIfObserved(key);
 
     private static Resource? TryRead(KubeObject? live)
     {

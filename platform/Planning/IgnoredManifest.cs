@@ -43,7 +43,7 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
         Change AddBlock(Change change) =>
             change.Operation == ChangeOperation.Delete
             && (change.Blocked is null or { Code: NeededApproval.Code } || change.IsScheduled)
-            && observed.Find(ResourceKinds.ObjectOf(change.Key)) is { } live
+            && observed.Find(change.Key) is { } live
             && ReportedBlock.Of(live)?.Reason is { Code: Code, Details.OtherSource: not null } block
                 ? change with
                 {
@@ -73,7 +73,7 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
             .ToList();
         foreach (var key in resources)
         {
-            var live = observed.Find(ResourceKinds.ObjectOf(key))!;
+            var live = observed.Find(key)!;
             if (Find(own, live) is { } found)
                 blocks[key] = found.ToBlock(otherSource: null);
             foreach (var (source, manifests) in others)

@@ -82,10 +82,8 @@ public static class KeptObjects
     /// <summary>Checks a deletion of a full plan. If its cluster is unknown, only the worker can decide.</summary>
     internal static Change Apply(Change deletion, ObservedState observed)
     {
-        var live = observed.Find(ResourceKinds.ObjectOf(deletion.Key))!;
-        if (
-            !NeedsCheck(live) || observed.Find(ResourceKinds.ObjectOf(ResourceKinds.ParentOf(live)!)) is not { } cluster
-        )
+        var live = observed.Find(deletion.Key)!;
+        if (!NeedsCheck(live) || observed.Find(ResourceKinds.ParentOf(live)!) is not { } cluster)
             return deletion;
         return FindReason(live, cluster, observed) is { } reason ? Keep(deletion, reason) : deletion;
     }

@@ -23,8 +23,7 @@ public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResou
         ConcurrentDictionary<string, Resource[]>
     > NamespaceCache = [];
 
-    public Resource? Find(ResourceKey key) =>
-        observed.Find(ResourceKinds.ObjectOf(key)) is { } live ? Read(live) : null;
+    public Resource? Find(ResourceKey key) => observed.Find(key) is { } live ? Read(live) : null;
 
     public IEnumerable<Resource> InAllNamespaces(string kind) =>
         SnapshotOf(kind).Values.Select(Read).OfType<Resource>();
@@ -46,30 +45,20 @@ public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResou
         where T : class, ILiveSummary => LiveIndexes.Summarize(SnapshotOf(kind), key, isCurrent, build);
 
     public bool? AllowsVolumeExpansion(string storageClass) =>
-        observed.Objects.TryGetValue(ResourceType.StorageClasses, out var classes)
-        && classes.TryGetValue(new ObjectKey(ResourceType.StorageClasses, "", storageClass), out var found)
+        observed.FindIfObserved(new ObjectKey(ResourceType.StorageClasses, "", storageClass)) is { } found
             ? found.At("allowVolumeExpansion") is { ValueKind: JsonValueKind.True }
             : null;
 
-    public Quantity? ClaimTemplateSize(string @namespace, string statefulSet, string template) =>
-        observed.Objects.TryGetValue(ResourceType.StatefulSets, out var statefulSets)
-        && statefulSets.TryGetValue(new ObjectKey(ResourceType.StatefulSets, @namespace, statefulSet), out var found)
-        && found.At("spec", "volumeClaimTemplates") is { ValueKind: JsonValueKind.Array } templates
-        && templates
-            .EnumerateArray()
-            .FirstOrDefault(candidate => candidate.GetProperty("metadata").GetProperty("name").ValueEquals(template))
-            is { ValueKind: JsonValueKind.Object } claimTemplate
-        && Quantity.TryParse(
-            claimTemplate
-                .GetProperty("spec")
-                .GetProperty("resources")
-                .GetProperty("requests")
-                .GetProperty("storage")
-                .ToString(),
-            out var size
-        )
-            ? size
-            : null;
+    public Quantity? ClaimTemplateSize(string @namespace, string statefulSet, string template)
+    {
+        var live = observed.FindIfObserved(new ObjectKey(ResourceType.StatefulSets, @namespace, statefulSet));
+        var templates = live?.At("spec", "volumeClaimTemplates");
+        var storage = templates
+            .Items()
+            .FirstOrDefault(candidate => candidate.At("metadata")?.Text("name") == template)
+            .At("spec", "resources", "requests", "storage");
+        return Quantity.TryParse(storage?.ToString(), out var size) ? size : null;
+    }
 
     private ImmutableDictionary<ObjectKey, KubeObject> SnapshotOf(string kind) =>
         observed.OfType(ResourceKinds.Get(kind).Type);

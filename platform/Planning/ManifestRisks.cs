@@ -49,7 +49,7 @@ public static class ManifestRisks
     /// <summary>Returns the version of the resource whose spec a change replaces, or null if there is none.</summary>
     internal static KubeObject? FindPreviousVersion(Change change, ObservedState observed)
     {
-        if (FindApply(change) is null || observed.Find(ResourceKinds.ObjectOf(change.Key)) is not { } live)
+        if (FindApply(change) is null || observed.Find(change.Key) is not { } live)
             return null;
         return change.IsUnmanaged ? UnmanagedResources.LastApplied(live) : live;
     }
@@ -64,8 +64,7 @@ public static class ManifestRisks
             ? [context, context with { OmitsForeignFields = true }]
             : [context];
 
-        bool HasForeignFields(ResourceKey? key) =>
-            key is not null && ForeignFields.ExistIn(context.Observed.Find(ResourceKinds.ObjectOf(key)));
+        bool HasForeignFields(ResourceKey? key) => key is not null && ForeignFields.ExistIn(context.Observed.Find(key));
     }
 
     private static IEnumerable<Hazard> RateManifest(Change change, Resource? predecessor, RiskContext context)

@@ -51,6 +51,9 @@ public sealed record ObservedState(
     /// </exception>
     public KubeObject? Find(ObjectKey key) => OfType(key.Type).GetValueOrDefault(key);
 
+    /// <inheritdoc cref="Find(ObjectKey)"/>
+    public KubeObject? Find(ResourceKey key) => Find(ResourceKinds.ObjectOf(key));
+
     /// <summary>Adds or replaces one object. Its type counts as observed afterward.</summary>
     public ObservedState With(KubeObject live) =>
         this with

@@ -231,7 +231,7 @@ public static class Planner
 
     private static Change WithRetryState(Change change, ObservedState observed)
     {
-        var live = observed.Find(ResourceKinds.ObjectOf(change.Key));
+        var live = observed.Find(change.Key);
         var resource = change.Desired?.Manifest ?? live;
         return change with
         {
@@ -264,7 +264,7 @@ public static class Planner
     private static bool IsBlockUnreported(Change change, ObservedState observed) =>
         change.Blocked is { } reason
         && ReportedBlock.BelongsInStatus(change.Key, reason)
-        && observed.Find(ResourceKinds.ObjectOf(change.Key)) is { IsTerminating: false } live
+        && observed.Find(change.Key) is { IsTerminating: false } live
         && ReportedBlock.Of(live)?.Reason != reason;
 
     /// <summary>Returns a hash of the parts as 40 hex digits.</summary>

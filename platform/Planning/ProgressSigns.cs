@@ -60,7 +60,7 @@ public sealed class ProgressSigns(ObservedState observed)
         if (!_awaited.TryAdd(key, null))
             return _awaited[key];
         if (
-            observed.Find(ResourceKinds.ObjectOf(key)) is { } live
+            observed.Find(key) is { } live
             && ReportedProgress.Of(live).State is not (ProgressState.Done or ProgressState.Failed)
         )
             _awaited[key] = Of(live);

@@ -69,8 +69,7 @@ public static class PropagatedDeletions
     /// afterward.
     /// </summary>
     internal static Change ReplaceIfPending(Change change, ObservedState observed) =>
-        change.Blocked?.Code == TerminatingResources.Code
-        && IsPending(observed.Find(ResourceKinds.ObjectOf(change.Key))!)
+        change.Blocked?.Code == TerminatingResources.Code && IsPending(observed.Find(change.Key)!)
             ? PlanOne(change.Key, change.Cause.Commit, observed)
             : change;
 

@@ -52,7 +52,7 @@ internal static class Pruning
     {
         if (deletion.Blocked is null)
             return DeletionDelays.Apply(deletion, revision, observed);
-        var live = observed.Find(ResourceKinds.ObjectOf(deletion.Key))!;
+        var live = observed.Find(deletion.Key)!;
         if (!Handovers.AwaitsOtherResource(deletion, live))
             return deletion;
         // Any other reason would make the next plan wait for the deadline again.
@@ -99,7 +99,7 @@ internal static class Pruning
         bool IsLimited(Change change) =>
             !Handovers.IsHandover(change)
             && !approvals.IsApproved(change.Key)
-            && !DeletionDelays.HasStarted(observed.Find(ResourceKinds.ObjectOf(change.Key))!);
+            && !DeletionDelays.HasStarted(observed.Find(change.Key)!);
         var limited = planned.FindAll(change => !ignored.ContainsKey(change.Key) && IsLimited(change));
         var limits = new DeletionLimits(revision, policy, limited);
         // Dependents come before the resources that they reference, so it is known by then which dependents remain.

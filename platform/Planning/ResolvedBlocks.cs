@@ -43,7 +43,7 @@ internal static class ResolvedBlocks
                 .Select(reported => reported with { Approval = approved.GetValueOrDefault(reported.Key) })
                 .Where(reported => reported.Reason.Code != DeletionDelays.Due || !deleted.Contains(reported.Key))
                 .Where(reported =>
-                    observed.Find(ResourceKinds.ObjectOf(reported.Key)) is { IsTerminating: false } live
+                    observed.Find(reported.Key) is { IsTerminating: false } live
                     && IsCoveredByPlan(live, revision, observed.Others, policy)
                     && (deleted.Contains(reported.Key) || !MayStillApply(reported, live, observed))
                 )

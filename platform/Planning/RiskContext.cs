@@ -20,7 +20,7 @@ internal sealed record RiskContext(ObservedState Observed, Revision? Revision)
     {
         if (Related is not null)
             return Related.Find(key);
-        return Observed.Find(ResourceKinds.ObjectOf(key)) is { } live ? Read(live) : null;
+        return Observed.Find(key) is { } live ? Read(live) : null;
     }
 
     /// <returns>Null if the resource is unreadable.</returns>

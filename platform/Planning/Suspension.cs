@@ -85,10 +85,7 @@ public static class Suspension
         // The annotation of a source suspends its resources. Its own spec can still be corrected.
         if (IsSource(change.Key.Kind))
             return null;
-        if (
-            observed.Find(ResourceKinds.ObjectOf(change.Key)) is not { IsTerminating: false } live
-            || !IsAnnotated(live)
-        )
+        if (observed.Find(change.Key) is not { IsTerminating: false } live || !IsAnnotated(live))
             return null;
         // A commit that removes the annotation must not be blocked by it.
         if (
@@ -123,7 +120,7 @@ public static class Suspension
 
     private static KubeObject? FindSource(ResourceKey source, ObservedState observed)
     {
-        if (observed.Find(ResourceKinds.ObjectOf(source)) is { } live)
+        if (observed.Find(source) is { } live)
             return live;
         var configMap = observed.Find(RepositoryConfigMap.KeyIn(source.Namespace));
         return configMap is not null && RepositoryConfigMap.SourceNameOf(configMap) == source.Name ? configMap : null;

@@ -34,11 +34,7 @@ public static class TerminatingResources
     /// Returns whether a parent such as a cluster is being deleted, in which case no requests are sent to it. A parent
     /// with deletion protection does not count, because it keeps running.
     /// </summary>
-    internal static bool IsBeingDeleted(ResourceKey parent, ObservedState observed)
-    {
-        var key = ResourceKinds.ObjectOf(parent);
-        return observed.Objects.TryGetValue(key.Type, out var resources)
-            && resources.GetValueOrDefault(key) is { IsTerminating: true } terminating
-            && !DeletionProtection.IsEnabled(terminating);
-    }
+    internal static bool IsBeingDeleted(ResourceKey parent, ObservedState observed) =>
+        observed.FindIfObserved(ResourceKinds.ObjectOf(parent)) is { IsTerminating: true } terminating
+        && !DeletionProtection.IsEnabled(terminating);
 }

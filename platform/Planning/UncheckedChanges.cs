@@ -66,8 +66,7 @@ public static class UncheckedChanges
 
     /// <summary>A server whose pods the plan creates is empty, but an external one is not.</summary>
     private static bool MayExist(ResourceKey server, ObservedState observed) =>
-        ResourceKinds.Get(server.Kind) is not IWorkloadKind
-        || observed.Find(ResourceKinds.ObjectOf(server)) is not null;
+        ResourceKinds.Get(server.Kind) is not IWorkloadKind || observed.Find(server) is not null;
 
     private static string List(List<ResourceKey> keys)
     {

@@ -34,7 +34,7 @@ public static class UnknownHeads
     /// <returns>The status of a GitSource or of the configured repository; null if it has none.</returns>
     internal static JsonElement? StatusOf(ResourceKey source, ObservedState observed)
     {
-        var status = observed.Find(ResourceKinds.ObjectOf(source))?.At("status");
+        var status = observed.Find(source)?.At("status");
         if (
             status is null
             && observed.Find(RepositoryConfigMap.KeyIn(source.Namespace)) is { } configMap
@@ -109,7 +109,7 @@ public static class UnknownHeads
 
     private static bool IsIrreversibleRetry(Change change, ObservedState observed) =>
         Dependencies.IsAppliedInParent(change.Key.Kind)
-        && observed.Find(ResourceKinds.ObjectOf(change.Key)) is { } live
+        && observed.Find(change.Key) is { } live
         && FailedAttempt.Of(live) is { } failure
         && (failure.Reason == FailedAttempt.UpdateUnconfirmed || change.Risk >= RiskClass.SkippedRecords);
 

@@ -69,9 +69,7 @@ public static class UpdateConfirmation
         UnknownHeads.StatusOf(commit.Source, observed) is { } status
         && status.Text("head") == commit.Sha
         && status.Text("commit") == commit.Sha
-        && (
-            observed.Find(ResourceKinds.ObjectOf(commit.Source)) is not { } source || HasSpecSince(source, requestedAt)
-        );
+        && (observed.Find(commit.Source) is not { } source || HasSpecSince(source, requestedAt));
 
     public static bool IsReportedBy(ResourceKey source, string token, ObservedState observed) =>
         UnknownHeads.StatusOf(source, observed)?.Text("confirmedUpdates") is { } tokens

@@ -42,7 +42,7 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
     }
 
     private Change Check(Change change) =>
-        change.Blocked is null && CheckRules(change, observed.Find(ResourceKinds.ObjectOf(change.Key))) is { } block
+        change.Blocked is null && CheckRules(change, observed.Find(change.Key)) is { } block
             ? change with
             {
                 Blocked = block,

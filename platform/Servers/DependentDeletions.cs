@@ -21,7 +21,7 @@ internal static class DependentDeletions
             .Where(live => live.IsTerminating && TeardownFinalizer.IsSetOn(live));
         var isPending = deletions
             .Where(deletion => deletion.Blocked is null)
-            .Select(deletion => observed.Find(ResourceKinds.ObjectOf(deletion.Key))!)
+            .Select(deletion => observed.Find(deletion.Key)!)
             .Concat(terminating)
             .Any(live => ResourceKinds.ParentOf(live) == change.Key);
         const string Explanation = "the resource is deleted after its dependents have been deleted on the server";

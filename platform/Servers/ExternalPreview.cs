@@ -62,8 +62,7 @@ public static class ExternalPreview
         var key = ResourceKinds.ObjectOf(server);
         var json = observed.Find(key)!.ToNode();
         json["spec"]!["mode"] = nameof(ManagementMode.Manage);
-        var objects = observed.OfType(key.Type).SetItem(key, KubeObject.Of(key.Type, json));
-        return observed with { Objects = observed.Objects.SetItem(key.Type, objects) };
+        return observed.With(KubeObject.Of(key.Type, json));
     }
 
     /// <summary>Assumes the worst for each dependent that the plan has not compared and that may differ.</summary>
@@ -73,7 +72,7 @@ public static class ExternalPreview
             change.Effects is not [Effect.ApplyObject apply, ..]
             || change.Desired is null
             || ServerPolicy.Of(change.Desired.Value).IsReadOnly
-            || observed.Find(ResourceKinds.ObjectOf(change.Key)) is not { } server
+            || observed.Find(change.Key) is not { } server
             || !ServerPolicy.Of(LiveRelatedResources.Read(server)).IsReadOnly
         )
             return change;

@@ -87,7 +87,7 @@ public sealed class DeclaredResources
 
         // A large commit takes long, so each creation extends the deadline of the resources that are queued behind it.
         var oldestCreated = _absent
-            .Where(entry => observed.Find(ResourceKinds.ObjectOf(entry.Key)) is not null)
+            .Where(entry => observed.Find(entry.Key) is not null)
             .Min(entry => (DateTimeOffset?)entry.Value.Since);
         var deleted = observed
             .ChangesSince(_observed)
@@ -162,7 +162,7 @@ public sealed class DeclaredResources
     /// <summary>The first dependents of a new parent occupy the worker's slots until that parent has started.</summary>
     private static bool IsParentProvisioning(DesiredResource desired, ObservedState observed) =>
         ResourceKinds.Get(desired.Key.Kind).ParentOf(desired.Value) is { } key
-        && observed.Find(ResourceKinds.ObjectOf(key)) is { Generation: 1, IsTerminating: false } parent
+        && observed.Find(key) is { Generation: 1, IsTerminating: false } parent
         && parent.IsCondition("Ready", "Unknown");
 
     private bool HasSameResources(ObservedState observed) =>

@@ -23,9 +23,7 @@ public static class MissingParent
             || ResourceKinds.ParentOf(live) is not { } parent
         )
             return null;
-        return
-            observed.Find(ResourceKinds.ObjectOf(parent)) is null
-            || TerminatingResources.IsBeingDeleted(parent, observed)
+        return observed.Find(parent) is null || TerminatingResources.IsBeingDeleted(parent, observed)
             ? Waiting(parent)
             : null;
     }

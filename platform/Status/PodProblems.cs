@@ -64,12 +64,7 @@ public static partial class PodProblems
 
     /// <summary>Returns the existing PVCs that the pod uses.</summary>
     public static IEnumerable<KubeObject> PvcsOf(KubeObject pod, ObservedState observed) =>
-        pod.At("spec", "volumes")
-            .Items()
-            .Select(volume => volume.At("persistentVolumeClaim")?.Text("claimName"))
-            .OfType<string>()
-            .Select(name => observed.Find(new ObjectKey(ResourceType.PersistentVolumeClaims, pod.Key.Namespace, name)))
-            .OfType<KubeObject>();
+        StatefulSetMembers.ClaimsOf(pod).Select(observed.Find).OfType<KubeObject>();
 
     /// <summary>Describes a pod that Kubernetes does not create. See <see cref="FailedCreates"/>.</summary>
     public static PodProblem Denied(string message) =>

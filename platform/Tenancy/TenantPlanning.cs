@@ -62,7 +62,7 @@ internal static class TenantPlanning
                 deletion.Blocked is null or { Code: OrderingBlocks.HandoverPending }
                 || DeletionDelays.IsWaiting(deletion, observed)
             )
-            .Select(deletion => observed.Find(ResourceKinds.ObjectOf(deletion.Key))!);
+            .Select(deletion => observed.Find(deletion.Key)!);
         var finalizing = inventory.NotInRevision.Where(live => IsFinalizing(live, change.Cause.Commit));
         var pending = pruned
             .Concat(finalizing)
@@ -98,7 +98,7 @@ internal static class TenantPlanning
             change is not { Blocked: null, Operation: ChangeOperation.Update, Desired.Value: var desired }
             || ResourceKinds.Get(change.Key.Kind) is not IMultiTenantKind shared
             || ManifestRisks.FindApply(change) is null
-            || observed.Find(ResourceKinds.ObjectOf(change.Key)) is not { } live
+            || observed.Find(change.Key) is not { } live
         )
             return change;
         // If kubectl has edited a cluster from Git, its earlier grants are unknown.

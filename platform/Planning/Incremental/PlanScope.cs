@@ -111,7 +111,7 @@ internal sealed class PlanScope
         _blocks.Remove(key);
         // A manifest and its live resource can name different servers.
         AddFamilyOf(_desired.GetValueOrDefault(key)?.Manifest);
-        if (_observed.Find(ResourceKinds.ObjectOf(key)) is not { } live)
+        if (_observed.Find(key) is not { } live)
             return;
         AddFamilyOf(live);
         if (!_desired.ContainsKey(key) && (live.IsTerminating || !_observed.Others.Contain(key)))
