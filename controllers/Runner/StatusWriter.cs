@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
@@ -310,15 +311,9 @@ internal sealed class StatusWriter(
     /// </summary>
     private static bool HasAtomicConditions(KubeObject live) =>
         live.Status.Conditions.Any()
-        && live.At("metadata", "managedFields") is { } managers
-        && managers
-            .EnumerateArray()
-            .Any(manager =>
-                manager.TryGetProperty("fieldsV1", out var fields)
-                && fields.TryGetProperty("f:status", out var status)
-                && status.TryGetProperty("f:conditions", out var conditions)
-                && conditions.GetPropertyCount() == 0
-            );
+        && ManagedFields
+            .Of(live)
+            .Any(entry => entry.At("fieldsV1", "f:status", "f:conditions")?.GetPropertyCount() == 0);
 
     private static Condition? BlockOf(KubeObject live) =>
         Conditions.Of(live).Find(condition => condition.Type == ReportedBlock.ConditionType);

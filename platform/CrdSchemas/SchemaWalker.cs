@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.CrdSchemas;
@@ -132,12 +133,7 @@ internal sealed class SchemaWalker
         foreach (var item in json.EnumerateArray())
         {
             Visit(new FieldStep.Index(index), schema.Items, item);
-            if (
-                schema.Key is { } key
-                && item.ValueKind == JsonValueKind.Object
-                && item.TryGetProperty(key, out var value)
-                && !keys.Add(value.ToString())
-            )
+            if (schema.Key is { } key && item.At(key) is { } value && !keys.Add(value.ToString()))
                 Add(
                     SchemaRules.DuplicateItem,
                     CurrentPath.Index(index).Field(key),

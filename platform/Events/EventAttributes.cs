@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Events;
@@ -41,9 +42,7 @@ internal sealed record EventAttributes(
     }
 
     private static string ReadString(JsonElement json, string name) =>
-        json.TryGetProperty(name, out var value)
-        && value.ValueKind == JsonValueKind.String
-        && value.GetString() is { Length: > 0 } text
+        json.Text(name) is { Length: > 0 } text
             ? text
             : throw new FormatException($"attribute {name} is missing, empty or not a string");
 

@@ -35,10 +35,7 @@ public sealed class KubeObject
     public string Uid => MetadataField("uid") ?? "";
 
     /// <summary>The <c>metadata.generation</c>, or 0 if the API server has not set it.</summary>
-    public long Generation =>
-        Json.TryGetProperty("metadata", out var metadata) && metadata.TryGetProperty("generation", out var generation)
-            ? generation.GetInt64()
-            : 0;
+    public long Generation => Json.At("metadata", "generation")?.GetInt64() ?? 0;
 
     public LiveStatus Status => new(At("status"));
 

@@ -117,9 +117,5 @@ public sealed record MergeKey(string Name, string? Parent = null)
         Default is not null && value.ValueKind == JsonValueKind.String && value.ValueEquals(Default);
 
     private static JsonElement Property(JsonElement owner, string name) =>
-        owner.ValueKind == JsonValueKind.Object
-        && owner.TryGetProperty(name, out var value)
-        && value.ValueKind != JsonValueKind.Null
-            ? value
-            : default;
+        owner.At(name) is { ValueKind: not JsonValueKind.Null } value ? value : default;
 }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds;
@@ -327,8 +326,7 @@ public static class DeletionDelays
         }
     }
 
-    private static string? TextOf(KubeObject server) =>
-        server.At("spec", "deletionDelay") is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
+    private static string? TextOf(KubeObject server) => server.At("spec")?.Text("deletionDelay");
 
     private static TimeSpan LengthOf(string? text) => DurationText.TryParse(text) ?? TimeSpan.Zero;
 }

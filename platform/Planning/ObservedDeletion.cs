@@ -52,10 +52,6 @@ public sealed record ObservedDeletion(string Uid, string? SourceLabel, string? D
                 deleted.Key.Type.Group == ResourceKinds.Group
                 && ConfirmedDeletions.IsMarked(deleted)
                 && ResourceKinds.Get(deleted.Key.Type.Kind).IsRemovedBeforeRecreation(deleted),
-            OwnerUid = deleted
-                .At("metadata", "ownerReferences")
-                ?.EnumerateArray()
-                .Select(owner => owner.GetProperty("uid").GetString())
-                .FirstOrDefault(),
+            OwnerUid = OwnerReference.AllOf(deleted).FirstOrDefault()?.Uid,
         };
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Platform.Resources;
 
@@ -20,8 +21,7 @@ public sealed class FreeFormObject : IEquatable<FreeFormObject>
     public static FreeFormObject Parse(string text) => Of(JsonElement.Parse(text));
 
     /// <summary>Returns the value of a field, or null if the field is missing or is not a string.</summary>
-    public string? GetString(string field) =>
-        Json.TryGetProperty(field, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
+    public string? GetString(string field) => Json.Text(field);
 
     public bool Equals(FreeFormObject? other) => other is not null && JsonElement.DeepEquals(Json, other.Json);
 

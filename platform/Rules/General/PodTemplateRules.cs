@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
@@ -140,7 +141,5 @@ internal static class PodTemplateRules
     }
 
     private static JsonElement? Field(FreeFormObject? owner, string name) =>
-        owner is not null && owner.Json.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null
-            ? value
-            : null;
+        owner?.Json.At(name) is { ValueKind: not JsonValueKind.Null } value ? value : null;
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -14,11 +15,7 @@ public static class ScalarSettings
     /// Returns the violations in <c>spec.config</c>. The result is empty if that field is missing or is not an object.
     /// </summary>
     public static IEnumerable<Violation> Check(JsonElement resource) =>
-        resource.ValueKind == JsonValueKind.Object
-        && resource.TryGetProperty("spec", out var spec)
-        && spec.ValueKind == JsonValueKind.Object
-        && spec.TryGetProperty("config", out var config)
-        && config.ValueKind == JsonValueKind.Object
+        resource.At("spec", "config") is { ValueKind: JsonValueKind.Object } config
             ? config.EnumerateObject().Select(Check).OfType<Violation>()
             : [];
 
