@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Planning;
 
@@ -61,6 +62,5 @@ internal static class PolicyGate
     }
 
     private static string DescribeFields(Change change) =>
-        string.Join(", ", change.Deltas.Take(MaxListedFields).Select(delta => delta.Path))
-        + (change.Deltas.Length > MaxListedFields ? $" and {change.Deltas.Length - MaxListedFields} more" : "");
+        Print.List(change.Deltas.Select(delta => delta.Path), MaxListedFields);
 }

@@ -32,7 +32,7 @@ public static class UncheckedChanges
         from change in changes
         let parent = ResourceKinds.Get(change.Key.Kind).ParentOf(change.Key.Namespace, change.Manifest)
         group change.Key by (Parent: parent, change.Key.Kind) into changed
-        select $"{changed.Key.Parent} may reject the change of a {changed.Key.Kind} ({List([.. changed])})";
+        select $"{changed.Key.Parent} may reject the change of a {changed.Key.Kind} ({List(changed)})";
 
     /// <summary>Returns whether a change creates a resource, or edits one of these fields of its spec.</summary>
     internal static bool SetsSpec(Change change, params string[] fields) =>
@@ -51,7 +51,7 @@ public static class UncheckedChanges
         where !Declarations.FindOthers(change.Desired!.Value, observed).Any()
         group change.Key by (Parent: parent, Kind: kind) into created
         select $"{created.Key.Parent} may already have the object of a new {created.Key.Kind.Name} "
-            + $"({List([.. created])}), in which case {created.Key.Kind.AdoptionRisk}";
+            + $"({List(created)}), in which case {created.Key.Kind.AdoptionRisk}";
 
     private static IEnumerable<string> FindNewPermissions(Plan plan, Revision revision, ObservedState observed) =>
         from change in plan.Changes
@@ -68,9 +68,6 @@ public static class UncheckedChanges
     private static bool MayExist(ResourceKey server, ObservedState observed) =>
         ResourceKinds.Get(server.Kind) is not IWorkloadKind || observed.Find(server) is not null;
 
-    private static string List(List<ResourceKey> keys)
-    {
-        var listed = string.Join(", ", keys.Take(MaxListedNames).Select(key => key.Name));
-        return keys.Count > MaxListedNames ? $"{listed} and {keys.Count - MaxListedNames} more" : listed;
-    }
+    private static string List(IEnumerable<ResourceKey> keys) =>
+        Print.List(keys.Select(key => key.Name), MaxListedNames);
 }

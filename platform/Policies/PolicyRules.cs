@@ -67,11 +67,7 @@ internal static class PolicyRules
         }
     }
 
-    private static string Describe((string Namespace, string Kind, string RuleId) group, List<string> names)
-    {
-        var listed = string.Join(", ", names.Order(StringComparer.Ordinal).Take(MaxListedResources));
-        var rest = names.Count > MaxListedResources ? $" and {names.Count - MaxListedResources} more" : "";
-        return $"this change leaves {Print.Count(names.Count, group.Kind)} in namespace {group.Namespace} "
-            + $"in violation of {group.RuleId}: {listed}{rest}";
-    }
+    private static string Describe((string Namespace, string Kind, string RuleId) group, List<string> names) =>
+        $"this change leaves {Print.Count(names.Count, group.Kind)} in namespace {group.Namespace} "
+        + $"in violation of {group.RuleId}: {Print.List(names.Order(StringComparer.Ordinal), MaxListedResources)}";
 }

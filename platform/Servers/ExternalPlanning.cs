@@ -1,6 +1,7 @@
 using System.Globalization;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Servers;
 
@@ -66,16 +67,14 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalPo
         if (comparison.Deltas.IsEmpty)
             return comparison.IsObservationOutdated ? Request(Comparison.Empty) : null;
 
-        var fields = string.Join(", ", comparison.Deltas.Take(MaxListedFields).Select(delta => delta.Path));
+        var fields = Print.List(comparison.Deltas.Select(delta => delta.Path), MaxListedFields);
         var key = Dependencies.Of(difference.Desired.Manifest);
-        var omitted = comparison.Deltas.Length - MaxListedFields;
-        var more = omitted > 0 ? $" and {omitted} more" : "";
         return Blocked(
             difference,
             comparison,
             new BlockReason(
                 PolicyGate.DriftReportOnly,
-                $"{server.Noun} differs from the manifest in {fields}{more}, and the mode of {key} is Observe; "
+                $"{server.Noun} differs from the manifest in {fields}, and the mode of {key} is Observe; "
                     + $"update the manifest or {server.Noun}, or set spec.mode to Manage"
             )
         );

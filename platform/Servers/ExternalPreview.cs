@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Servers;
 
@@ -93,7 +94,8 @@ public static class ExternalPreview
             group key by risk into keys
             select new Hazard(
                 keys.Key,
-                $"the mode Manage, which overwrites what may differ on the server for {Describe([.. keys])}; "
+                "the mode Manage, which overwrites what may differ on the server for "
+                    + $"{Print.List(keys, MaxListedNames)}; "
                     + "plan those manifests with --with-kafka to see the differences"
             );
         var rated = apply with { RatedHazards = apply.RatedHazards.AddRange(hazards) };
@@ -114,11 +116,5 @@ public static class ExternalPreview
         if (live.FindTrueCondition("Stalled") is { } stalled)
             return stalled.Reason != ExternalReasons.TopicNotFound;
         return !live.IsConditionTrue("Ready") || ReportedBlock.Of(live) is not null;
-    }
-
-    private static string Describe(List<ResourceKey> keys)
-    {
-        var listed = string.Join(", ", keys.Take(MaxListedNames));
-        return keys.Count > MaxListedNames ? $"{listed} and {keys.Count - MaxListedNames} more" : listed;
     }
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Planning.FollowUps;
 
@@ -20,9 +21,8 @@ public sealed record FollowUp(ResourceKey Resource, FollowUpAction Action, strin
     /// <summary>Returns one line, which names the first objects.</summary>
     public string Describe()
     {
-        var names = Objects.Take(MaxListedNames).Select(key => $"{key.Type.Kind}/{key.Name}");
-        var more = Objects.Length > MaxListedNames ? $" and {Objects.Length - MaxListedNames} more" : "";
-        return Objects.IsEmpty ? Summary : $"{Summary}: {string.Join(", ", names)}{more}";
+        var names = Objects.Select(key => $"{key.Type.Kind}/{key.Name}");
+        return Objects.IsEmpty ? Summary : $"{Summary}: {Print.List(names, MaxListedNames)}";
     }
 }
 
