@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text;
 using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
 
@@ -14,20 +13,17 @@ namespace GitOpsKafka.Platform.Planning.Diffing;
 internal static class AtomicPodFields
 {
     /// <summary>The values in which the API server sets no defaults, so that every live part was applied.</summary>
-    private static readonly ImmutableArray<byte[]> WithoutDefaults =
+    private static readonly ImmutableArray<string> WithoutDefaults =
     [
-        .. new[]
-        {
-            "nodeSelector",
-            "tolerations",
-            "nodeSelectorTerms",
-            "requiredDuringSchedulingIgnoredDuringExecution",
-            "preferredDuringSchedulingIgnoredDuringExecution",
-            "labelSelector",
-            "envFrom",
-            "secretKeyRef",
-            "configMapKeyRef",
-        }.Select(Encoding.UTF8.GetBytes),
+        "nodeSelector",
+        "tolerations",
+        "nodeSelectorTerms",
+        "requiredDuringSchedulingIgnoredDuringExecution",
+        "preferredDuringSchedulingIgnoredDuringExecution",
+        "labelSelector",
+        "envFrom",
+        "secretKeyRef",
+        "configMapKeyRef",
     ];
 
     /// <summary>Returns the removals, sorted by path (ordinal). Empty for objects of other types.</summary>
@@ -83,7 +79,7 @@ internal static class AtomicPodFields
         var countBefore = deltas.Count;
         if (!ManagedFields.IsLeaf(owned))
             Walk(owned, desired, live, ref deltas);
-        else if (IsWithoutDefaults(name))
+        else if (JsonFields.IsAnyOf(name, WithoutDefaults))
             CollectOmitted(desired, live, FieldContext.Spec.Enter(name, isOwnKind: false), ref deltas);
         if (deltas.Count > countBefore)
             deltas.Prefix(countBefore, PathText.Field(FieldContext.Plain, name));
@@ -139,16 +135,5 @@ internal static class AtomicPodFields
             if (deltas.Count > countBefore)
                 deltas.Prefix(countBefore, PathText.Field(context, name));
         }
-    }
-
-    private static bool IsWithoutDefaults(ReadOnlySpan<byte> field)
-    {
-        foreach (var name in WithoutDefaults)
-        {
-            if (field.SequenceEqual(name))
-                return true;
-        }
-
-        return false;
     }
 }

@@ -23,7 +23,7 @@ internal readonly struct DesiredFields(ResourceType type, ImmutableArray<string>
             var name = JsonFields.Name(field);
             if (
                 context.IsIdentity(name)
-                || (context == FieldContext.LabelsOrAnnotations && ignoredKeys.IsIgnored(field))
+                || (context == FieldContext.LabelsOrAnnotations && JsonFields.IsAnyOf(name, ignoredKeys))
             )
                 continue;
             var countBefore = deltas.Count;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text;
 
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
@@ -14,31 +13,28 @@ internal static class FieldContexts
     /// absent when read back. Pointer fields are not listed, because their zero value is stored and is meaningful.
     /// Source: k8s.io/api/core/v1/types.go and apps/v1/types.go.
     /// </summary>
-    private static readonly ImmutableArray<byte[]> OmitEmptyFields =
+    private static readonly ImmutableArray<string> OmitEmptyFields =
     [
-        .. new[]
-        {
-            "value",
-            "readOnly",
-            "hostNetwork",
-            "hostPID",
-            "hostIPC",
-            "publishNotReadyAddresses",
-            "stdin",
-            "stdinOnce",
-            "tty",
-            "subPath",
-            "subPathExpr",
-            "initialDelaySeconds",
-            "minReadySeconds",
-            "hostPort",
-            "nodePort",
-            "loadBalancerIP",
-            "hostname",
-            "subdomain",
-            "medium",
-            "workingDir",
-        }.Select(Encoding.UTF8.GetBytes),
+        "value",
+        "readOnly",
+        "hostNetwork",
+        "hostPID",
+        "hostIPC",
+        "publishNotReadyAddresses",
+        "stdin",
+        "stdinOnce",
+        "tty",
+        "subPath",
+        "subPathExpr",
+        "initialDelaySeconds",
+        "minReadySeconds",
+        "hostPort",
+        "nodePort",
+        "loadBalancerIP",
+        "hostname",
+        "subdomain",
+        "medium",
+        "workingDir",
     ];
 
     public static FieldContext Enter(this FieldContext context, ReadOnlySpan<byte> field, bool isOwnKind) =>
@@ -102,7 +98,7 @@ internal static class FieldContexts
         field.SequenceEqual("resources"u8) ? FieldContext.Resources
         : field.SequenceEqual("sizeLimit"u8) || field.SequenceEqual("divisor"u8) ? FieldContext.Quantity
         : IsStringMap(field) ? FieldContext.Map
-        : IsOmitEmpty(field) ? FieldContext.OmittedZero
+        : JsonFields.IsAnyOf(field, OmitEmptyFields) ? FieldContext.OmittedZero
         : FieldContext.Spec;
 
     private static bool IsStringMap(ReadOnlySpan<byte> field) =>
@@ -110,15 +106,4 @@ internal static class FieldContexts
         || field.SequenceEqual("annotations"u8)
         || field.SequenceEqual("matchLabels"u8)
         || field.SequenceEqual("nodeSelector"u8);
-
-    private static bool IsOmitEmpty(ReadOnlySpan<byte> field)
-    {
-        foreach (var name in OmitEmptyFields)
-        {
-            if (field.SequenceEqual(name))
-                return true;
-        }
-
-        return false;
-    }
 }

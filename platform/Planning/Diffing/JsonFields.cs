@@ -17,6 +17,18 @@ internal static class JsonFields
         return raw.Contains((byte)'\\') ? Encoding.UTF8.GetBytes(field.Name) : raw;
     }
 
+    /// <summary>Returns whether the name of a field is one of some ASCII names.</summary>
+    public static bool IsAnyOf(ReadOnlySpan<byte> field, ImmutableArray<string> names)
+    {
+        foreach (var name in names)
+        {
+            if (Ascii.Equals(field, name))
+                return true;
+        }
+
+        return false;
+    }
+
     public static JsonElement Find(JsonElement parent, ReadOnlySpan<byte> name) =>
         parent.ValueKind == JsonValueKind.Object
         && parent.TryGetProperty(name, out var value)

@@ -57,7 +57,7 @@ internal readonly struct ReleasedFields(KubeObject live, ImmutableArray<string> 
         ref DeltaCollector deltas
     )
     {
-        if (context == FieldContext.LabelsOrAnnotations && IsIgnored(name))
+        if (context == FieldContext.LabelsOrAnnotations && JsonFields.IsAnyOf(name, ignoredKeys))
             return;
         var countBefore = deltas.Count;
         Compare(
@@ -122,18 +122,5 @@ internal readonly struct ReleasedFields(KubeObject live, ImmutableArray<string> 
             return;
         deltas.Add(value, default);
         deltas.Prefix(deltas.Count - 1, PathText.Member(value));
-    }
-
-    private bool IsIgnored(ReadOnlySpan<byte> name)
-    {
-        Span<char> text = stackalloc char[name.Length];
-        text = text[..System.Text.Encoding.UTF8.GetChars(name, text)];
-        foreach (var key in ignoredKeys)
-        {
-            if (text.SequenceEqual(key))
-                return true;
-        }
-
-        return false;
     }
 }
