@@ -24,7 +24,7 @@ public static class ThrowawayClusters
             return false;
         return UnmanagedResources.IsUnmanaged(live!)
             ? IsSetIn(UnmanagedResources.LastApplied(live!))
-            : FieldOwners.Of(live!, [new FieldDelta($"spec.{Field}", null, null)]).IsEmpty;
+            : FieldOwners.ManagersOf(live!, $"spec.{Field}").IsEmpty;
     }
 
     /// <summary>Returns whether the field waives the approvals of a resource. Those of a user protect access.</summary>

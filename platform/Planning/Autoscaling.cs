@@ -108,8 +108,7 @@ public static class Autoscaling
             ? replicas
             : null;
 
-    private static bool HasOtherOwner(KubeObject live, string path) =>
-        !FieldOwners.Of(live, [new FieldDelta(path, null, null)]).IsEmpty;
+    private static bool HasOtherOwner(KubeObject live, string path) => !FieldOwners.ManagersOf(live, path).IsEmpty;
 
     /// <summary>
     /// Returns whether the scale subresource has set a number that has no owner. The API server records the field
@@ -121,7 +120,6 @@ public static class Autoscaling
         // Only the number of pods shows a return to the default.
         if (isDefault && (live.Generation == 1 || (LiveReplicas(live, "status.replicas") ?? replicas) == replicas))
             return false;
-        return ManagedFields.Of(live).Any(entry => ManagedFields.IsAppliedBy(entry, MetadataKeys.FieldManager))
-            && !FieldOwners.IsKeyAppliedByUs(live, path);
+        return ManagedFields.AppliedByUs(live).Any() && !FieldOwners.IsKeyAppliedByUs(live, path);
     }
 }

@@ -89,8 +89,10 @@ public static class DeletionDelays
     {
         if (!HasStarted(live))
             return null;
-        var annotation = new FieldDelta($"metadata.annotations[{MetadataKeys.DeleteAt}]", null, null);
-        var managers = string.Join(", ", FieldOwners.Of(live, [annotation]).Select(owner => owner.Manager).Distinct());
+        var managers = string.Join(
+            ", ",
+            FieldOwners.ManagersOf(live, $"metadata.annotations[{MetadataKeys.DeleteAt}]")
+        );
         return managers.Length == 0
             ? null
             : $"end the deletion delay, because {managers} set {MetadataKeys.DeleteAt} to "

@@ -131,17 +131,7 @@ internal sealed record ResourceDifference(
     public Cause DesiredStateCause => Desired.IsUnmanaged ? KubectlCause("spec") : new Cause.FromCommit(Commit);
 
     /// <summary>Returns a cause that names the field managers that own the given field of the live resource.</summary>
-    public Cause KubectlCause(string path) =>
-        new Cause.FromKubectl(
-            Commit,
-            [
-                .. FieldOwners
-                    .Of(Live!, [new FieldDelta(path, null, null)])
-                    .Select(owner => owner.Manager)
-                    .Distinct(StringComparer.Ordinal)
-                    .Order(StringComparer.Ordinal),
-            ]
-        );
+    public Cause KubectlCause(string path) => new Cause.FromKubectl(Commit, FieldOwners.ManagersOf(Live!, path));
 
     public Change ToChange(IEnumerable<Effect> effects, ExternalDifferences external, BlockReason? blocked)
     {

@@ -15,11 +15,7 @@ public static class RetainedSecrets
     /// <summary>Returns the apply that replaces the owner with an annotation, which the next ordinary apply removes.</summary>
     public static KubeObject Retain(KubeObject secret, string owner)
     {
-        var applied = ManagedFields
-            .Of(secret)
-            .Where(entry => ManagedFields.IsAppliedBy(entry, MetadataKeys.FieldManager))
-            .Select(ManagedFields.OwnedFields)
-            .ToList();
+        var applied = ManagedFields.AppliedByUs(secret).Select(ManagedFields.OwnedFields).ToList();
         var json = secret
             .ToApplyPatch("metadata", new JsonObject { ["resourceVersion"] = secret.ResourceVersion })
             .ToNode();

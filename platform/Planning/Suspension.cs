@@ -45,8 +45,7 @@ public static class Suspension
     }
 
     /// <summary>Returns the sorted field managers that suspended the resource. Empty if a commit did.</summary>
-    public static ImmutableArray<string> ManagersOf(KubeObject live) =>
-        [.. FieldOwners.Of(live, [new FieldDelta(PathOf(live), null, null)]).Select(owner => owner.Manager).Distinct()];
+    public static ImmutableArray<string> ManagersOf(KubeObject live) => FieldOwners.ManagersOf(live, PathOf(live));
 
     /// <summary>Returns the command line that resumes a resource.</summary>
     public static string ResumeCommand(ResourceKey key) =>

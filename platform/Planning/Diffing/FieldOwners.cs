@@ -19,6 +19,10 @@ public static class FieldOwners
     public static ImmutableArray<FieldOwner> Of(KubeObject live, IEnumerable<FieldDelta> deltas) =>
         Of(live, deltas, since: "");
 
+    /// <summary>Returns the distinct names of the owners of one field, in ordinal order.</summary>
+    public static ImmutableArray<string> ManagersOf(KubeObject live, string path) =>
+        [.. Of(live, [new FieldDelta(path, null, null)]).Select(owner => owner.Manager).Distinct()];
+
     /// <summary>
     /// Like <see cref="Of(KubeObject, IEnumerable{FieldDelta})"/>, but returns only the field managers that wrote after
     /// GitOpsKafka did, or in the same second.
@@ -81,24 +85,14 @@ public static class FieldOwners
     /// its owner.
     /// </summary>
     internal static bool IsAppliedByUs(KubeObject live, string path) =>
-        ManagedFields
-            .Of(live)
-            .Any(entry =>
-                ManagedFields.IsAppliedBy(entry, MetadataKeys.FieldManager)
-                && OwnedPaths.Overlap(entry, live.Key.Type, path)
-            );
+        ManagedFields.AppliedByUs(live).Any(entry => OwnedPaths.Overlap(entry, live.Key.Type, path));
 
     /// <summary>
     /// Like <see cref="IsAppliedByUs"/>, for one key of a map. On Kubernetes 1.20, a field manager can keep the map
     /// itself after it has lost all its keys.
     /// </summary>
     internal static bool IsKeyAppliedByUs(KubeObject live, string path) =>
-        ManagedFields
-            .Of(live)
-            .Any(entry =>
-                ManagedFields.IsAppliedBy(entry, MetadataKeys.FieldManager)
-                && OwnedPaths.Of(entry, live.Key.Type).Contains(path)
-            );
+        ManagedFields.AppliedByUs(live).Any(entry => OwnedPaths.Of(entry, live.Key.Type).Contains(path));
 
     /// <summary>Returns whether the value has an owner, and no field manager owns one of its parts.</summary>
     internal static bool IsOwnedAsWhole(KubeObject live, string path)

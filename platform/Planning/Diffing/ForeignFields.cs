@@ -25,8 +25,7 @@ internal static class ForeignFields
     private static KubeObject WithOwnFieldsOnly(KubeObject live)
     {
         var owned = ManagedFields
-            .Of(live)
-            .Where(entry => ManagedFields.IsAppliedBy(entry, MetadataKeys.FieldManager))
+            .AppliedByUs(live)
             .Select(entry => JsonFields.Find(ManagedFields.OwnedFields(entry), "f:spec"u8))
             .FirstOrDefault();
         var json = live.ToNode();

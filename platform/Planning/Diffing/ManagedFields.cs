@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
@@ -12,6 +13,10 @@ public static class ManagedFields
         live.At("metadata", "managedFields") is { ValueKind: JsonValueKind.Array } entries
             ? entries.EnumerateArray()
             : default;
+
+    /// <summary>Returns the entries of the applies of GitOpsKafka's main field manager.</summary>
+    public static IEnumerable<JsonElement> AppliedByUs(KubeObject live) =>
+        Of(live).Where(entry => IsAppliedBy(entry, MetadataKeys.FieldManager));
 
     public static JsonElement.ArrayEnumerator WithTimes(KubeObject live) =>
         live.SharedManagedFields is { } shared

@@ -15,8 +15,7 @@ public static class SharedFields
     public static JsonArray? Release(KubeObject live, KubeObject desired)
     {
         var ours = ManagedFields
-            .Of(live)
-            .Where(entry => ManagedFields.IsAppliedBy(entry, MetadataKeys.FieldManager))
+            .AppliedByUs(live)
             .Select(entry => JsonObject.Create(entry)!["fieldsV1"])
             .FirstOrDefault();
         if (ours is null || !FieldOwners.IsSpecShared(live))
