@@ -86,7 +86,7 @@ public sealed class Handovers
         if (deletion.Effects.Any(effect => effect is IRetainEffect))
             return deletion;
         if (_successors.FindUnreadSource(old) is { } source)
-            return deletion with { Blocked = deletion.Blocked ?? UnknownHeads.BlockFor(source) };
+            return deletion.BlockedBy(UnknownHeads.BlockFor(source));
         if (candidates[Successors.Match.Unknown].FirstOrDefault() is not { } possible)
             return live.IsTerminating ? deletion : OrderRemovals(deletion, old);
 
@@ -202,8 +202,5 @@ public sealed class Handovers
     private static string NameOf(Resource resource) => Print.Value(ResourceKinds.Of(resource).GuardedNameOf(resource)!);
 
     private static Change Block(Change change, string code, string explanation) =>
-        change with
-        {
-            Blocked = change.Blocked ?? new BlockReason(code, explanation),
-        };
+        change.BlockedBy(new BlockReason(code, explanation));
 }

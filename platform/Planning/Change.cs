@@ -94,6 +94,13 @@ public sealed record Change(
 
     /// <summary>The settings that let Kafka delete records sooner; null if there are none.</summary>
     public string? DataLoss => Hazards.FirstOrDefault(hazard => hazard.Risk == RiskClass.DataLoss)?.Cause;
+
+    /// <summary>The parent that the manifest names; null if its kind has none.</summary>
+    internal ResourceKey? Parent => ResourceKinds.Get(Key.Kind).ParentOf(Key.Namespace, Manifest);
+
+    /// <summary>Returns the change with this block, unless the block is null or the change already has one.</summary>
+    internal Change BlockedBy(BlockReason? reason) =>
+        Blocked is null && reason is not null ? this with { Blocked = reason } : this;
 }
 
 public enum ChangeOperation

@@ -49,10 +49,9 @@ public static class ConfirmedDeletions
         deletion = handovers.Apply(KeptObjects.Apply(deletion, observed));
         if (deletion.Blocked is not null || deletion.Effects.Any(effect => effect is IRetainEffect))
             return deletion;
-        return deletion with
-        {
-            Blocked = UnknownHeads.CheckOwn(observed.Head) ?? UnknownHeads.CheckOthers(key, observed.Others),
-        };
+        return deletion.BlockedBy(
+            UnknownHeads.CheckOwn(observed.Head) ?? UnknownHeads.CheckOthers(key, observed.Others)
+        );
     }
 
     /// <summary>

@@ -236,7 +236,7 @@ public static class DeletionDelays
                 {
                     if (
                         reference.TargetOf(deletion.Key.Namespace, deletion.Manifest) is { } target
-                        && (own.Code == Pending || target != kind.ParentOf(deletion.Key.Namespace, deletion.Manifest))
+                        && (own.Code == Pending || target != deletion.Parent)
                     )
                         holds.TryAdd(target, own);
                 }
@@ -316,7 +316,7 @@ public static class DeletionDelays
     }
 
     private static IEnumerable<ResourceKey> AncestorsOf(Change deletion, ObservedState observed) =>
-        AncestorsOf(ResourceKinds.Get(deletion.Key.Kind).ParentOf(deletion.Key.Namespace, deletion.Manifest), observed);
+        AncestorsOf(deletion.Parent, observed);
 
     /// <summary>Returns a parent and its own parents, as far as they exist.</summary>
     private static IEnumerable<ResourceKey> AncestorsOf(ResourceKey? parent, ObservedState observed)

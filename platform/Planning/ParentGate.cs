@@ -22,7 +22,7 @@ internal sealed class ParentGate(IEnumerable<Change> changes, ObservedState obse
         if (_changingParents.Count == 0 || change.Blocked is not null)
             return change;
 
-        var parent = ResourceKinds.Get(change.Key.Kind).ParentOf(change.Key.Namespace, change.Manifest);
+        var parent = change.Parent;
         if (parent is null || !_changingParents.Contains(parent))
             return change;
 

@@ -22,12 +22,9 @@ internal static class PolicyGate
     private const int MaxListedFields = 10;
 
     public static Change Apply(Change change, PlanPolicy policy) =>
-        change.Blocked is not null
-            ? change
-            : change with
-            {
-                Blocked = CheckSystemResource(change, policy) ?? Check(change, policy),
-            };
+        change.Blocked is null
+            ? change.BlockedBy(CheckSystemResource(change, policy) ?? Check(change, policy))
+            : change;
 
     private static BlockReason? CheckSystemResource(Change change, PlanPolicy policy) =>
         change.Desired is { } desired ? policy.SystemResources?.Check(desired) : null;

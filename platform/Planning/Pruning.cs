@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
 using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -122,16 +123,8 @@ internal static class Pruning
             if (blocked is null || OrderingBlocks.Contain(blocked))
                 deleting.Add(change.Key);
             if (blocked is not null && OrderingBlocks.Contain(blocked))
-                awaitingHandovers.Add(
-                    ResourceKinds.Get(change.Key.Kind).ParentOf(change.Key.Namespace, change.Manifest)
-                );
-            var deletion = change with
-            {
-                Blocked = blocked,
-                IsParentRemoved = removedKeys.Contains(
-                    ResourceKinds.Get(change.Key.Kind).ParentOf(change.Key.Namespace, change.Manifest)
-                ),
-            };
+                awaitingHandovers.Add(change.Parent);
+            var deletion = change with { Blocked = blocked, IsParentRemoved = removedKeys.Contains(change.Parent) };
             yield return isHandover ? deletion : approvals.Describe(deletion);
         }
     }
@@ -215,7 +208,7 @@ internal static class Pruning
         HashSet<ResourceKey> deleting
     )
     {
-        if (!ResourceKinds.All.Any(kind => kind.References.Any(reference => reference.Kinds.Contains(key.Kind))))
+        if (!ResourceReference.IsReferenced(ResourceKinds.Get(key.Kind)))
             return null;
         var related = new LiveRelatedResources(observed);
         var dependents = ResourceKinds

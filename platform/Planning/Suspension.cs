@@ -102,8 +102,7 @@ public static class Suspension
     {
         if (change.Blocked is not null)
             return change;
-        var block = CheckResource(change, observed) ?? (change.IsUnmanaged ? null : sourceBlock);
-        return block is null ? change : change with { Blocked = block };
+        return change.BlockedBy(CheckResource(change, observed) ?? (change.IsUnmanaged ? null : sourceBlock));
     }
 
     private static BlockReason Block(ResourceKey key) => new(BlockCode, PauseOf(key).Message);

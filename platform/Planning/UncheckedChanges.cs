@@ -30,7 +30,7 @@ public static class UncheckedChanges
     /// <param name="changes">The changes that <see cref="NeedsValidation"/> selects, but no server has seen.</param>
     public static IEnumerable<string> DescribeUnvalidated(IEnumerable<Change> changes) =>
         from change in changes
-        let parent = ResourceKinds.Get(change.Key.Kind).ParentOf(change.Key.Namespace, change.Manifest)
+        let parent = change.Parent
         group change.Key by (Parent: parent, change.Key.Kind) into changed
         select $"{changed.Key.Parent} may reject the change of a {changed.Key.Kind} ({List(changed)})";
 

@@ -42,12 +42,7 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
     }
 
     private Change Check(Change change) =>
-        change.Blocked is null && CheckRules(change, observed.Find(change.Key)) is { } block
-            ? change with
-            {
-                Blocked = block,
-            }
-            : change;
+        change.Blocked is null ? change.BlockedBy(CheckRules(change, observed.Find(change.Key))) : change;
 
     private BlockReason? CheckRules(Change change, KubeObject? live) =>
         AppliesNewManifest(change, observed)

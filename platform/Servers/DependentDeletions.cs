@@ -26,10 +26,7 @@ internal static class DependentDeletions
             .Any(live => ResourceKinds.ParentOf(live) == change.Key);
         const string Explanation = "the resource is deleted after its dependents have been deleted on the server";
         return isPending
-            ? change with
-            {
-                Blocked = new BlockReason(ExternalReasons.DependentDeletionPending, Explanation),
-            }
+            ? change.BlockedBy(new BlockReason(ExternalReasons.DependentDeletionPending, Explanation))
             : change;
     }
 }
