@@ -33,7 +33,7 @@ internal sealed class SchemaWalker
             case SchemaNode.FreeForm when json.ValueKind == JsonValueKind.Object:
                 break;
             case SchemaNode.Forbidden forbidden:
-                Add(SchemaRules.ForbiddenField, CurrentPath, FieldErrorType.Forbidden, null, forbidden.Reason);
+                Add(SchemaRules.ForbiddenField, Finding.Forbidden(CurrentPath, forbidden.Reason));
                 break;
             case SchemaNode.Object fields when json.ValueKind == JsonValueKind.Object:
                 VisitObject(fields, json);
@@ -70,10 +70,7 @@ internal sealed class SchemaWalker
             else
                 Add(
                     SchemaRules.UnknownField,
-                    CurrentPath.Field(field.Name),
-                    FieldErrorType.Forbidden,
-                    null,
-                    DescribeUnknownField(schema, field.Name)
+                    Finding.Forbidden(CurrentPath.Field(field.Name), DescribeUnknownField(schema, field.Name))
                 );
         }
 
@@ -82,10 +79,10 @@ internal sealed class SchemaWalker
             if (property.IsRequired && !json.TryGetProperty(property.Name, out _))
                 Add(
                     SchemaRules.Required,
-                    CurrentPath.Field(property.Name),
-                    FieldErrorType.Required,
-                    null,
-                    $"set it to {SchemaMessages.Expected(property.Node)}"
+                    Finding.Required(
+                        CurrentPath.Field(property.Name),
+                        $"set it to {SchemaMessages.Expected(property.Node)}"
+                    )
                 );
         }
     }
@@ -114,13 +111,7 @@ internal sealed class SchemaWalker
         {
             var name = entry.Name;
             if (schema.Keys is { } keys && !keys.IsMatch(name))
-                Add(
-                    SchemaRules.Pattern,
-                    CurrentPath.Key(name),
-                    FieldErrorType.Invalid,
-                    SchemaMessages.Quote(name),
-                    keys.Hint
-                );
+                Add(SchemaRules.Pattern, Finding.Invalid(CurrentPath.Key(name), SchemaMessages.Quote(name), keys.Hint));
             Visit(new FieldStep.Key(name), schema.Values, entry.Value);
         }
     }
@@ -136,10 +127,11 @@ internal sealed class SchemaWalker
             if (schema.Key is { } key && item.At(key) is { } value && !keys.Add(value.ToString()))
                 Add(
                     SchemaRules.DuplicateItem,
-                    CurrentPath.Index(index).Field(key),
-                    FieldErrorType.Duplicate,
-                    SchemaMessages.Found(value),
-                    $"each entry of {CurrentPath} needs its own {key}"
+                    Finding.Duplicate(
+                        CurrentPath.Index(index).Field(key),
+                        SchemaMessages.Found(value),
+                        $"each entry of {CurrentPath} needs its own {key}"
+                    )
                 );
             index++;
         }
@@ -150,22 +142,16 @@ internal sealed class SchemaWalker
         if (count > bounds.Max)
             Add(
                 SchemaRules.Length,
-                CurrentPath,
-                FieldErrorType.TooMany,
-                $"{count}",
-                $"must have at most {bounds.Max} {Entries(bounds.Max)}"
+                new Finding(CurrentPath, FieldErrorType.TooMany, $"{count}", $"must have at most {Entries(bounds.Max)}")
             );
         else if (count < bounds.Min)
             Add(
                 SchemaRules.Length,
-                CurrentPath,
-                FieldErrorType.Invalid,
-                $"{count} {Entries(count)}",
-                $"must have at least {bounds.Min} {Entries(bounds.Min)}"
+                Finding.Invalid(CurrentPath, Entries(count), $"must have at least {Entries(bounds.Min)}")
             );
     }
 
-    private static string Entries(decimal? count) => count == 1 ? "entry" : "entries";
+    private static string Entries(decimal? count) => count == 1 ? $"{count} entry" : $"{count} entries";
 
     /// <summary>The value of an environment variable may be a password.</summary>
     private bool IsNumberInEnvironment(JsonElement json) =>
@@ -181,6 +167,5 @@ internal sealed class SchemaWalker
 
     private void Add(Violation violation) => _violations.Add(violation with { Path = CurrentPath });
 
-    private void Add(string rule, FieldPath path, FieldErrorType type, string? found, string detail) =>
-        _violations.Add(new Violation(rule, Severity.Deny, path, type, found, detail));
+    private void Add(string rule, Finding finding) => _violations.Add(finding.ToViolation(rule, Severity.Deny));
 }

@@ -54,4 +54,8 @@ internal sealed record Finding(
         };
 
     public Finding AsWarning() => this with { Severity = Rules.Severity.Warn };
+
+    /// <param name="severity">The severity of the rule, which applies unless the finding has its own.</param>
+    public Violation ToViolation(string ruleId, Severity severity) =>
+        new(ruleId, Severity ?? severity, Path, Type, Found, Detail) { HiddenValueHash = HiddenValueHash };
 }

@@ -106,21 +106,7 @@ internal sealed class Rule
         foreach (var rule in rules)
         {
             foreach (var finding in rule._check(input))
-            {
-                violations.Add(
-                    new Violation(
-                        rule.Info.Id,
-                        finding.Severity ?? rule.Info.Severity,
-                        finding.Path,
-                        finding.Type,
-                        finding.Found,
-                        finding.Detail
-                    )
-                    {
-                        HiddenValueHash = finding.HiddenValueHash,
-                    }
-                );
-            }
+                violations.Add(finding.ToViolation(rule.Info.Id, rule.Info.Severity));
         }
 
         return violations;

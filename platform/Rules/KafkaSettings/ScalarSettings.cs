@@ -48,13 +48,6 @@ public static class ScalarSettings
     private static Violation CreateViolation(string name, string found, string remedy = "")
     {
         var finding = NotScalar(name, found);
-        return new Violation(
-            "KT-27",
-            Severity.Deny,
-            finding.Path,
-            finding.Type,
-            finding.Found,
-            finding.Detail + remedy
-        );
+        return (finding with { Detail = finding.Detail + remedy }).ToViolation("KT-27", Severity.Deny);
     }
 }
