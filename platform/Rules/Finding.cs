@@ -44,6 +44,17 @@ internal sealed record Finding(
     public static Finding FieldRemark(FieldPath path, string sentence) =>
         new(path, FieldErrorType.FieldRemark, null, sentence);
 
+    /// <summary>Checks each item of a list at its index. An unvalidated list or item may be null.</summary>
+    public static IEnumerable<Finding> InEach<T>(
+        FieldPath path,
+        IReadOnlyList<T>? items,
+        Func<FieldPath, T, IEnumerable<Finding>> check
+    ) =>
+        (items ?? [])
+            .Index()
+            .Where(entry => entry.Item is not null)
+            .SelectMany(entry => check(path.Index(entry.Index), entry.Item));
+
     /// <summary>
     /// Records a value that the message must not print, so that a change of the value counts as a new violation.
     /// </summary>

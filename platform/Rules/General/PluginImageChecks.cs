@@ -40,10 +40,7 @@ internal static class PluginImageChecks
         IReadOnlyList<PluginImage>? plugins,
         IEnumerable<PodTemplate?> templates
     ) =>
-        from entry in (plugins ?? []).Index()
-        where entry.Item is not null
-        from finding in Check(FieldPath.Spec.Field("pluginImages").Index(entry.Index), entry.Item, templates)
-        select finding;
+        Finding.InEach(FieldPath.Spec.Field("pluginImages"), plugins, (path, plugin) => Check(path, plugin, templates));
 
     private static IEnumerable<Finding> Check(FieldPath path, PluginImage plugin, IEnumerable<PodTemplate?> templates)
     {

@@ -18,19 +18,9 @@ internal static class PodFieldCheck
             .. (template.Annotations?.Keys ?? [])
                 .Where(key => !SelectorCheck.IsValidKey(key.ToLowerInvariant()))
                 .Select(key => Finding.Invalid(path.Field("annotations"), Print.Value(key), SelectorCheck.KeyHint)),
-            .. CheckEach(path.Field("tolerations"), template.Tolerations, CheckToleration),
-            .. CheckEach(path.Field("extraEnv"), template.ExtraEnv, CheckVariable),
+            .. Finding.InEach(path.Field("tolerations"), template.Tolerations, CheckToleration),
+            .. Finding.InEach(path.Field("extraEnv"), template.ExtraEnv, CheckVariable),
         ];
-
-    private static IEnumerable<Finding> CheckEach<T>(
-        FieldPath path,
-        IReadOnlyList<T>? items,
-        Func<FieldPath, T, IEnumerable<Finding>> check
-    ) =>
-        (items ?? [])
-            .Index()
-            .Where(entry => entry.Item is not null)
-            .SelectMany(entry => check(path.Index(entry.Index), entry.Item));
 
     private static IEnumerable<Finding> CheckToleration(FieldPath path, Toleration toleration)
     {

@@ -17,4 +17,13 @@ public sealed record PodGroup(FieldPath Path, ComputeResources? Resources, PodTe
     /// <summary>Returns the pod groups of a resource. The result is empty if its kind runs no pods.</summary>
     public static PodGroup[] Of(Resource resource) =>
         ResourceKinds.Of(resource) is IWorkloadKind kind ? kind.PodGroupsOf(resource) : [];
+
+    /// <summary>Checks each pod template that a resource has, at its path.</summary>
+    internal static IEnumerable<Finding> CheckTemplates(
+        Resource resource,
+        Func<FieldPath, PodTemplate, IEnumerable<Finding>> check
+    ) =>
+        Array
+            .FindAll(Of(resource), pods => pods.Template is not null)
+            .SelectMany(pods => check(pods.Path.Field("template"), pods.Template!));
 }

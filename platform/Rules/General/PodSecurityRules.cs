@@ -81,22 +81,16 @@ public static class PodSecurityRules
     /// <summary>Returns whether every violation of this rule in the resource also exists in the old resource.</summary>
     public static bool HasNoNewViolations(Resource resource, Resource old) => !Check(resource).Except(Check(old)).Any();
 
-    private static IEnumerable<Finding> Check(Resource resource) =>
-        Array
-            .FindAll(PodGroup.Of(resource), pods => pods.Template is not null)
-            .SelectMany(pods => Check(pods.Path.Field("template"), pods.Template));
+    private static IEnumerable<Finding> Check(Resource resource) => PodGroup.CheckTemplates(resource, Check);
 
-    private static IEnumerable<Finding> Check(FieldPath path, PodTemplate? template) =>
-        template is null
-            ? []
-            :
-            [
-                .. CheckProfileAnnotations(path.Field("annotations"), template.Annotations),
-                .. CheckContext(path.Field("securityContext"), template.SecurityContext),
-                .. CheckContext(path.Field("containerSecurityContext"), template.ContainerSecurityContext),
-                .. Check(path.Field("sidecars"), template.Sidecars, ContainerRestrictions),
-                .. Check(path.Field("extraVolumes"), template.ExtraVolumes, VolumeRestrictions),
-            ];
+    private static IEnumerable<Finding> Check(FieldPath path, PodTemplate template) =>
+        [
+            .. CheckProfileAnnotations(path.Field("annotations"), template.Annotations),
+            .. CheckContext(path.Field("securityContext"), template.SecurityContext),
+            .. CheckContext(path.Field("containerSecurityContext"), template.ContainerSecurityContext),
+            .. Check(path.Field("sidecars"), template.Sidecars, ContainerRestrictions),
+            .. Check(path.Field("extraVolumes"), template.ExtraVolumes, VolumeRestrictions),
+        ];
 
     private static PodFieldRestriction[] CommonRestrictions(string prefix) =>
         [
@@ -155,9 +149,7 @@ public static class PodSecurityRules
         IReadOnlyList<FreeFormObject> items,
         PodFieldRestriction[] restrictions
     ) =>
-        from entry in items.Index()
-        where entry.Item is not null
-        from restriction in restrictions
-        from finding in restriction.Check(path.Index(entry.Index), entry.Item.Json)
-        select finding;
+        Finding.InEach(path, items, (itemPath, item) =>
+            restrictions.SelectMany(restriction => restriction.Check(itemPath, item.Json))
+        );
 }

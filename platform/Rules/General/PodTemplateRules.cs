@@ -26,7 +26,7 @@ internal static class PodTemplateRules
                 "Kubernetes types in a pod template have only known fields",
                 "The API server rejects a misspelled field. "
                     + "This is a warning because newer Kubernetes versions add fields.",
-                (resource, _) => ForEachTemplate(resource, CheckKubernetesTypes)
+                (resource, _) => PodGroup.CheckTemplates(resource, CheckKubernetesTypes)
             )
             .For(PodGroup.Kinds),
         Rule.State<Resource>(
@@ -34,7 +34,7 @@ internal static class PodTemplateRules
                 Severity.Deny,
                 "The service account, user and topology spread constraints of a pod template are usable",
                 "Otherwise the pods cannot start, or they run with the permissions of GitOpsKafka itself.",
-                (resource, _) => ForEachTemplate(resource, CheckPodSettings)
+                (resource, _) => PodGroup.CheckTemplates(resource, CheckPodSettings)
             )
             .For(PodGroup.Kinds),
         Rule.State<Resource>(
@@ -42,18 +42,10 @@ internal static class PodTemplateRules
                 Severity.Deny,
                 "Labels, annotations, tolerations and environment variables are valid in a pod",
                 "The API server would reject the pods, so a pod that is deleted for a restart would not return.",
-                (resource, _) => ForEachTemplate(resource, PodFieldCheck.Check)
+                (resource, _) => PodGroup.CheckTemplates(resource, PodFieldCheck.Check)
             )
             .For(PodGroup.Kinds),
     ];
-
-    private static IEnumerable<Finding> ForEachTemplate(
-        Resource resource,
-        Func<FieldPath, PodTemplate, IEnumerable<Finding>> check
-    ) =>
-        Array
-            .FindAll(PodGroup.Of(resource), pods => pods.Template is not null)
-            .SelectMany(pods => check(pods.Path.Field("template"), pods.Template!));
 
     private static IEnumerable<Finding> CheckKubernetesTypes(FieldPath path, PodTemplate template) =>
         [
@@ -67,21 +59,16 @@ internal static class PodTemplateRules
             .. CheckEach<V1Container>(path.Field("sidecars"), template.Sidecars),
             .. CheckEach<V1Volume>(path.Field("extraVolumes"), template.ExtraVolumes),
             .. CheckEach<V1VolumeMount>(path.Field("extraVolumeMounts"), template.ExtraVolumeMounts),
-            .. (template.ExtraEnv ?? [])
-                .Index()
-                .SelectMany(entry =>
-                    Check<V1EnvVarSource>(
-                        path.Field("extraEnv").Index(entry.Index).Field("valueFrom"),
-                        entry.Item?.ValueFrom
-                    )
-                ),
+            .. Finding.InEach(path.Field("extraEnv"), template.ExtraEnv, (item, variable) =>
+                Check<V1EnvVarSource>(item.Field("valueFrom"), variable.ValueFrom)
+            ),
         ];
 
     private static IEnumerable<Finding> Check<TModel>(FieldPath path, FreeFormObject? value) =>
         value is null ? [] : KubernetesTypeCheck.Check(path, value.Json, typeof(TModel));
 
     private static IEnumerable<Finding> CheckEach<TModel>(FieldPath path, IReadOnlyList<FreeFormObject>? values) =>
-        (values ?? []).Index().SelectMany(entry => Check<TModel>(path.Index(entry.Index), entry.Item));
+        Finding.InEach(path, values, Check<TModel>);
 
     private static IEnumerable<Finding> CheckPodSettings(FieldPath path, PodTemplate template) =>
         [

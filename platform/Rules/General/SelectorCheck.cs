@@ -39,10 +39,7 @@ internal static partial class SelectorCheck
             :
             [
                 .. CheckLabels(selector.MatchLabels, path.Field("matchLabels")),
-                .. (selector.MatchExpressions ?? [])
-                    .Index()
-                    .Where(entry => entry.Item is not null)
-                    .SelectMany(entry => Check(entry.Item, path.Field("matchExpressions").Index(entry.Index))),
+                .. Finding.InEach(path.Field("matchExpressions"), selector.MatchExpressions, Check),
             ];
 
     private static IEnumerable<Finding> Check(string key, string? value, FieldPath path)
@@ -53,7 +50,7 @@ internal static partial class SelectorCheck
             yield return Finding.Invalid(path.Key(key), Print.Value(value!), ValueHint);
     }
 
-    private static IEnumerable<Finding> Check(LabelRequirement requirement, FieldPath path)
+    private static IEnumerable<Finding> Check(FieldPath path, LabelRequirement requirement)
     {
         var values = requirement.Values ?? [];
         if (!IsValidKey(requirement.Key))
