@@ -6,7 +6,7 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.CrdSchemas;
 
 /// <summary>
-/// Checks one value that is not an object, map or list. Violations have the root path, and <see cref="SchemaWalker"/>
+/// Checks one value that is not an object, map or list. Violations have the root path, and <see cref="SchemaCheck"/>
 /// replaces it with the path of the value.
 /// </summary>
 internal static class ScalarCheck
