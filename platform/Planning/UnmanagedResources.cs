@@ -16,7 +16,7 @@ namespace GitOpsKafka.Platform.Planning;
 public static class UnmanagedResources
 {
     // A live object is immutable, so each one is parsed only once.
-    private static readonly ConditionalWeakTable<KubeObject, CacheEntry> Cache = [];
+    private static readonly ConditionalWeakTable<KubeObject, DesiredResource?> Cache = [];
 
     /// <summary>The user annotations that are part of the desired state, like fields of the spec.</summary>
     private static readonly string[] SpecAnnotations = [.. ResourceKinds.All.SelectMany(kind => kind.SpecAnnotations)];
@@ -34,11 +34,9 @@ public static class UnmanagedResources
     /// current one.
     /// </summary>
     public static DesiredResource? DesiredOf(KubeObject live) =>
-        Cache
-            .GetValue(live, static resource => new CacheEntry(
-                Read(WithSpecAnnotations(resource, WithSpec(resource, SpecOf(resource))))
-            ))
-            .Resource;
+        Cache.GetValue(live, static resource =>
+            Read(WithSpecAnnotations(resource, WithSpec(resource, SpecOf(resource))))
+        );
 
     /// <summary>
     /// Returns whether both have the same values for the annotations that are part of the desired state.
@@ -178,6 +176,4 @@ public static class UnmanagedResources
         json["spec"] = spec;
         return json;
     }
-
-    private sealed record CacheEntry(DesiredResource? Resource);
 }
