@@ -8,25 +8,17 @@ namespace GitOpsKafka.Cli;
 /// The Helm flags of <c>validate</c>, <c>plan</c> and <c>run</c>. They match <c>spec.helm</c> of a GitSource.
 /// </summary>
 /// <param name="valuesFileBase">What the path of a values file is relative to, for the help text.</param>
-internal sealed class HelmFlags(string valuesFileBase = "the working directory")
+internal sealed class HelmFlags(Command command, string valuesFileBase = "the working directory")
 {
-    private readonly Option<string[]> _valuesFiles = new(SharedSwitches.HelmValuesFiles.Name)
-    {
-        Description = SharedSwitches.HelmValuesFiles.WithNote($"The paths are relative to {valuesFileBase}.").Help,
-        HelpName = SharedSwitches.HelmValuesFiles.ValueName,
-    };
+    private readonly Option<string[]> _valuesFiles = command.AddOption<string[]>(
+        SharedSwitches.HelmValuesFiles.Name,
+        SharedSwitches.HelmValuesFiles.WithNote($"The paths are relative to {valuesFileBase}.").Help,
+        SharedSwitches.HelmValuesFiles.ValueName!
+    );
 
-    private readonly Option<string?> _values = CommonOptions.Text(SharedSwitches.HelmValues);
-    private readonly Option<string?> _releaseName = CommonOptions.Text(SharedSwitches.HelmReleaseName);
-    private readonly Option<string?> _namespace = CommonOptions.Text(SharedSwitches.HelmNamespace);
-
-    public void AddTo(Command command)
-    {
-        command.Add(_valuesFiles);
-        command.Add(_values);
-        command.Add(_releaseName);
-        command.Add(_namespace);
-    }
+    private readonly Option<string?> _values = command.AddText(SharedSwitches.HelmValues);
+    private readonly Option<string?> _releaseName = command.AddText(SharedSwitches.HelmReleaseName);
+    private readonly Option<string?> _namespace = command.AddText(SharedSwitches.HelmNamespace);
 
     /// <exception cref="CommandException">A value is invalid.</exception>
     public HelmOptions Read(ParseResult parsed)

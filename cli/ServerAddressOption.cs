@@ -9,17 +9,14 @@ namespace GitOpsKafka.Cli;
 /// <summary>
 /// The <c>--kafka-bootstrap</c> flag, which gives the address of a managed server whose Service is not reachable.
 /// </summary>
-internal sealed class ServerAddressOption
+internal sealed class ServerAddressOption(Command command)
 {
-    private readonly Option<string[]> _option = new("--kafka-bootstrap")
-    {
-        Description =
-            "The bootstrap servers of a managed cluster whose Service is not reachable from this machine. For Kafka "
+    private readonly Option<string[]> _option = command.AddOption<string[]>(
+        "--kafka-bootstrap",
+        "The bootstrap servers of a managed cluster whose Service is not reachable from this machine. For Kafka "
             + "Connect or a schema registry, use KIND/NAMESPACE/NAME=URL. Can be repeated.",
-        HelpName = "NAMESPACE/NAME=HOST:PORT",
-    };
-
-    public void AddTo(Command command) => command.Add(_option);
+        "NAMESPACE/NAME=HOST:PORT"
+    );
 
     /// <summary>Returns whether an address belongs to a REST API instead of a Kafka cluster.</summary>
     public static bool IsUrl(string address) =>

@@ -8,51 +8,40 @@ using GitOpsKafka.Queries.Audit;
 namespace GitOpsKafka.Cli.Audit;
 
 /// <summary>The flags that build an <see cref="AuditLogFilter"/>.</summary>
-internal sealed class AuditFilterOptions
+internal sealed class AuditFilterOptions(Command command)
 {
-    private readonly Option<string?> _since = CommonOptions.Text(
+    private readonly Option<string?> _since = command.AddText(
         "--since",
         "Show only entries newer than a relative duration, such as 90s, 1h30m or 7d, or a timestamp, "
             + "such as 2026-03-01T12:00:00Z.",
         "WHEN"
     );
-    private readonly Option<string?> _resource = CommonOptions.Text(
+    private readonly Option<string?> _resource = command.AddText(
         "--resource",
         "Show only entries for this resource. With --namespace, KIND/NAME is enough.",
         "KIND/NAMESPACE/NAME"
     );
-    private readonly Option<string?> _commit = CommonOptions.Text(
+    private readonly Option<string?> _commit = command.AddText(
         "--commit",
         "Show only entries for this commit. A prefix of the SHA is enough.",
         "SHA"
     );
-    private readonly Option<string?> _author = CommonOptions.Text(
+    private readonly Option<string?> _author = command.AddText(
         "--author",
         "Show only changes by this commit author or field manager. A part of the name or address is enough.",
         "NAME"
     );
 
-    private readonly Option<string?> _field = CommonOptions.Text(
+    private readonly Option<string?> _field = command.AddText(
         "--field",
         "Show only changes of a field or a setting whose name contains this text, such as retention.ms.",
         "FIELD"
     );
 
-    private readonly Option<string?> _namespace = CommonOptions.Namespace(
+    private readonly Option<string?> _namespace = command.AddNamespace(
         "Show only entries for resources in this namespace. Defaults to all namespaces."
     );
-    private readonly Option<bool> _allNamespaces = CommonOptions.AllNamespaces();
-
-    public void AddTo(Command command)
-    {
-        command.Add(_since);
-        command.Add(_resource);
-        command.Add(_commit);
-        command.Add(_author);
-        command.Add(_field);
-        command.Add(_namespace);
-        command.Add(_allNamespaces);
-    }
+    private readonly Option<bool> _allNamespaces = command.AddAllNamespaces();
 
     /// <exception cref="CommandException">A value is invalid.</exception>
     public AuditLogFilter Read(ParseResult parsed, TimeProvider time)

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
@@ -13,129 +12,36 @@ using YamlDotNet.Core;
 namespace GitOpsKafka.Cli.Audit;
 
 /// <summary>The flags that select the audit log to read.</summary>
-internal sealed class AuditLogOptions
+/// <param name="hasFile">Whether to add <c>--file</c>, which a command that follows the event topic lacks.</param>
+internal sealed class AuditLogOptions(Command command, bool hasFile)
 {
     private const string BootstrapVariable = "GITOPSKAFKA_BOOTSTRAP_SERVERS";
     private const string TopicVariable = "GITOPSKAFKA_TOPIC";
     private const string DefaultTopic = EventTopicDiscovery.DefaultTopic;
 
-    private readonly Option<string?> _bootstrap = CommonOptions.Text(
+    private readonly Option<string?> _bootstrap = command.AddText(
         SharedSwitches.BootstrapServers.WithNote(
             $"Defaults to ${BootstrapVariable}, or else those of the installation."
         )
     );
-    private readonly Option<string?> _topic = CommonOptions.Text(
+    private readonly Option<string?> _topic = command.AddText(
         SharedSwitches.Topic.WithNote(
             $"Defaults to ${TopicVariable}, then the topic of the installation, then {DefaultTopic}."
         )
     );
-    private readonly Option<string?> _config = KafkaProperties.CreateOption();
-    private readonly Option<string?> _file = CommonOptions.Text(
-        "--file",
-        "Read an exported audit log instead of the event topic.",
-        "FILE",
-        "-f"
-    );
-    private readonly Option<string?> _installNamespace = CommonOptions.Text(
+    private readonly Option<string?> _config = KafkaProperties.AddOption(command);
+    private readonly Option<string?>? _file = hasFile
+        ? command.AddText("--file", "Read an exported audit log instead of the event topic.", "FILE", "-f")
+        : null;
+    private readonly Option<string?> _installNamespace = command.AddText(
         "--install-namespace",
         "The namespace of the installation. Defaults to gitopskafka, or else the only "
             + "namespace that has an installation.",
         "NAMESPACE"
     );
-    private readonly KubernetesOptions _kubernetes = new();
-    private readonly PortForwardOption _portForward = new();
 
-    /// <summary>Adds the flags to the command and all its subcommands.</summary>
-    public void AddTo(Command command)
-    {
-        foreach (var option in new Option[] { _bootstrap, _topic, _config, _file, _installNamespace })
-        {
-            option.Recursive = true;
-            command.Add(option);
-        }
-
-        foreach (var subcommand in command.Subcommands)
-        {
-            _kubernetes.AddTo(subcommand);
-            _portForward.AddTo(subcommand);
-        }
-    }
-
-    /// <summary>Adds the flags except <c>--file</c>, for a command that follows the event topic.</summary>
-    /// <remarks>That command has its own flags for Kubernetes and port forwarding.</remarks>
-    public void AddTopicFlagsTo(Command command)
-    {
-        foreach (var option in new Option[] { _bootstrap, _topic, _config, _installNamespace })
-            command.Add(option);
-    }
-
-    /// <summary>Opens the export, or else the given event topic, or else the event topic of the installation.</summary>
-    /// <exception cref="CommandException">No audit log is specified, and no installation is found.</exception>
-    /// <exception cref="PortForwardException">The brokers need port forwarding, which failed.</exception>
-    public async Task<OpenAuditLog> OpenAsync(
-        ParseResult parsed,
-        CliServices services,
-        CancellationToken cancellationToken
-    )
-    {
-        if (parsed.GetValue(_file) is { } file)
-            return new OpenAuditLog(new FileAuditLogSource(services.FullPath(file)));
-        var kubernetes = new Lazy<KubernetesAccess>(() => services.Kubernetes(_kubernetes.Read(parsed, services)));
-        var forwarder = services.Forwarder(() => kubernetes.Value.Api, _portForward.Read(parsed));
-        try
-        {
-            var (target, @namespace, checkpointNamespace) = await FindTopicAsync(
-                parsed,
-                services,
-                kubernetes,
-                services.Console.Warn,
-                cancellationToken
-            );
-            if (forwarder is not null)
-            {
-                forwarder.SearchNamespace = @namespace;
-                await forwarder.CheckBootstrapServersAsync(target.Bootstrap, cancellationToken);
-            }
-
-            return new OpenAuditLog(services.AuditLog(target with { Forwarder = forwarder }), Close)
-            {
-                ReadCheckpointAsync = checkpointNamespace is null
-                    ? null
-                    : token => ReadCheckpointAsync(kubernetes, checkpointNamespace, @namespace is null, token),
-            };
-        }
-        catch
-        {
-            Close();
-            throw;
-        }
-
-        void Close()
-        {
-            forwarder?.Dispose();
-            if (kubernetes.IsValueCreated)
-                kubernetes.Value.Dispose();
-        }
-    }
-
-    /// <param name="isOptional">Whether the command must also work without access to Kubernetes.</param>
-    private static async Task<CheckpointEvidence> ReadCheckpointAsync(
-        Lazy<KubernetesAccess> kubernetes,
-        string @namespace,
-        bool isOptional,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            return await CheckpointEvidence.ReadAsync(kubernetes.Value.Api, @namespace, cancellationToken);
-        }
-        catch (Exception failure)
-            when (isOptional && failure is KubernetesApiException or KubeConfigException or YamlException)
-        {
-            return new CheckpointEvidence(null, FailureMessages.Describe(failure));
-        }
-    }
+    /// <summary>Returns the path of the export to read, or null for the event topic.</summary>
+    public string? ReadFile(ParseResult parsed) => _file is null ? null : parsed.GetValue(_file);
 
     /// <summary>Returns the event topic. Flags take precedence over the configuration of the installation.</summary>
     /// <returns>
@@ -200,7 +106,7 @@ internal sealed class AuditLogOptions
         CancellationToken cancellationToken
     )
     {
-        var flags = _file.Parents.Any() ? "--bootstrap-servers or --file" : "--bootstrap-servers";
+        var flags = hasFile ? "--bootstrap-servers or --file" : "--bootstrap-servers";
         var unspecified = $"no audit log is specified; pass {flags}, or set {BootstrapVariable}";
         try
         {

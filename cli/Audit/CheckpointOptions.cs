@@ -8,25 +8,19 @@ using GitOpsKafka.Queries.Audit;
 namespace GitOpsKafka.Cli.Audit;
 
 /// <summary>The flags that select the audit checkpoint and the keys that may have signed it.</summary>
-internal sealed class CheckpointOptions
+internal sealed class CheckpointOptions(Command command)
 {
-    private readonly Option<string?> _checkpoint = CommonOptions.Text(
+    private readonly Option<string?> _checkpoint = command.AddText(
         "--checkpoint",
         $"Path to a saved audit checkpoint, which is the ConfigMap {SignedCheckpoint.ConfigMapName} as JSON. "
             + "Defaults to the audit checkpoint of the installation.",
         "FILE"
     );
-    private readonly Option<string?> _publicKey = CommonOptions.Text(
+    private readonly Option<string?> _publicKey = command.AddText(
         "--public-key",
         "Path to one or more PEM public keys. Requires an audit checkpoint that one of them has signed.",
         "FILE"
     );
-
-    public void AddTo(Command command)
-    {
-        command.Add(_checkpoint);
-        command.Add(_publicKey);
-    }
 
     /// <returns>Null if the log was not selected through an installation and no checkpoint is given.</returns>
     /// <exception cref="CommandException">A file is unusable, or a key is pinned without a checkpoint.</exception>

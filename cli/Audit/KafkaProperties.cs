@@ -14,8 +14,8 @@ internal static class KafkaProperties
     /// <summary>The property that can replace <c>--bootstrap-servers</c>.</summary>
     public const string BootstrapServers = "bootstrap.servers";
 
-    public static Option<string?> CreateOption() =>
-        CommonOptions.Text(
+    public static Option<string?> AddOption(Command command) =>
+        command.AddText(
             "--kafka-config",
             "Path to the properties file of a librdkafka or Java client, with properties such as security.protocol and "
                 + "sasl.*.",

@@ -27,21 +27,18 @@ internal static class BackupCancelCommand
 
     public static Command Create(CliServices services, BackupOptions options)
     {
-        var target = new TargetClusterOptions();
-        var idOption = RestoreOptions.CreateId("Required.");
-        var deleteTopics = CommonOptions.Flag(
-            "--delete-topics",
-            "Delete the topics that the restore has begun to write, with any records of other clients."
-        );
         var command = new DocumentedCommand(
             "cancel",
             "Remove the fence and the temporary topic configuration of a restore that has failed or was interrupted.",
             Help
         );
-        target.AddTo(command);
-        command.Add(idOption);
+        var target = new TargetClusterOptions(command);
+        var idOption = RestoreOptions.AddId(command, "Required.");
         command.Add(options.Journal);
-        command.Add(deleteTopics);
+        var deleteTopics = command.AddFlag(
+            "--delete-topics",
+            "Delete the topics that the restore has begun to write, with any records of other clients."
+        );
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

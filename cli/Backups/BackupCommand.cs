@@ -22,17 +22,16 @@ internal static class BackupCommand
 
     public static Command Create(CliServices services)
     {
-        var options = new BackupOptions();
-        var command = new DocumentedCommand("backup", "Work with a backup directly in its bucket or folder.", Help)
-        {
+        var command = new DocumentedCommand("backup", "Work with a backup directly in its bucket or folder.", Help);
+        var options = new BackupOptions(command);
+        command.ShareOptionsWith(
             BackupCreateCommand.Create(services, options),
             BackupListCommand.Create(services, options),
             BackupVerifyCommand.Create(services, options),
             BackupRestoreCommand.Create(services, options),
             BackupCancelCommand.Create(services, options),
-            BackupOffsetsCommand.Create(services, options),
-        };
-        options.AddTo(command);
+            BackupOffsetsCommand.Create(services, options)
+        );
         return command;
     }
 }

@@ -29,21 +29,15 @@ internal static class BackupCreateCommand
 
     public static Command Create(CliServices services, BackupOptions options)
     {
-        var source = new TargetClusterOptions("to back up");
-        var create = new CreateOptions();
-        var verify = CommonOptions.Flag(
+        var command = new DocumentedCommand("create", "Create a backup of a cluster, or add a checkpoint to it.", Help);
+        command.Add(options.To);
+        var source = new TargetClusterOptions(command, "to back up");
+        var create = new CreateOptions(command);
+        var verify = command.AddFlag(
             "--verify",
             "Compare the whole backup with Kafka, and copy again what differs. By default, each run checks a sample."
         );
-        var output = CommonOptions.Output("text", "json", "yaml");
-        var command = new DocumentedCommand("create", "Create a backup of a cluster, or add a checkpoint to it.", Help)
-        {
-            options.To,
-        };
-        source.AddTo(command);
-        create.AddTo(command);
-        command.Add(verify);
-        command.Add(output);
+        var output = command.AddOutput("text", "json", "yaml");
         command.SetAction(RunAsync);
         return command;
 

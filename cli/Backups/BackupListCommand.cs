@@ -30,23 +30,15 @@ internal static class BackupListCommand
 
     public static Command Create(CliServices services, BackupOptions options)
     {
-        var topics = CommonOptions.Flag(
+        var command = new DocumentedCommand("list", "List the checkpoints and the topics of a backup.", Help);
+        var topics = command.AddFlag(
             "--topics",
             "Show the topics instead of the checkpoints in the table, and count their records."
         );
-        var limit = new Option<int>("--limit")
-        {
-            Description = "The number of latest checkpoints to show, or 0 for all.",
-            HelpName = "COUNT",
-            DefaultValueFactory = _ => 20,
-        };
-        var output = CommonOptions.Output("table", "json", "yaml");
-        var command = new DocumentedCommand("list", "List the checkpoints and the topics of a backup.", Help)
-        {
-            topics,
-            limit,
-            output,
-        };
+        var limit = command
+            .AddOption<int>("--limit", "The number of latest checkpoints to show, or 0 for all.", "COUNT")
+            .WithDefault(20);
+        var output = command.AddOutput("table", "json", "yaml");
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

@@ -21,16 +21,13 @@ internal static class BackupOffsetsCommand
 
     public static Command Create(CliServices services, BackupOptions options)
     {
-        var idOption = RestoreOptions.CreateId("Required.");
         var command = new DocumentedCommand(
             "offsets",
             "Print how a restore mapped offsets, for applications that store offsets outside Kafka.",
             Help
-        )
-        {
-            idOption,
-            options.Journal,
-        };
+        );
+        var idOption = RestoreOptions.AddId(command, "Required.");
+        command.Add(options.Journal);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

@@ -9,58 +9,58 @@ using GitOpsKafka.Platform.BackupProtocol;
 namespace GitOpsKafka.Cli.Backups;
 
 /// <summary>The flags that locate a backup and give access to it.</summary>
-internal sealed class BackupOptions
+internal sealed class BackupOptions(Command command)
 {
     private const string S3Scheme = "s3://";
 
-    private readonly Option<string?> _from = CommonOptions.Text(
+    private readonly Option<string?> _from = command.AddText(
         "--from",
         "The location of the backup: s3://BUCKET/PREFIX, or a folder. Required, but 'backup create' uses --to instead.",
         "LOCATION"
     );
-    private readonly Option<string?> _endpoint = CommonOptions.Text(
+    private readonly Option<string?> _endpoint = command.AddText(
         "--endpoint",
         "The URL of an S3-compatible server. Defaults to Amazon S3.",
         "URL"
     );
-    private readonly Option<string?> _region = CommonOptions.Text(
+    private readonly Option<string?> _region = command.AddText(
         "--region",
         "The region of the bucket. Defaults to us-east-1 with --endpoint, or else to that of your AWS configuration.",
         "REGION"
     );
-    private readonly Option<bool> _virtualHosted = CommonOptions.Flag(
+    private readonly Option<bool> _virtualHosted = command.AddFlag(
         "--virtual-hosted-style",
         "Put the bucket in the host name of --endpoint instead of the path."
     );
-    private readonly Option<string?> _caFile = CommonOptions.Text(
+    private readonly Option<string?> _caFile = command.AddText(
         "--endpoint-ca-file",
         "Path to the PEM file with the CA certificates that verify the S3 server.",
         "FILE"
     );
-    private readonly Option<string?> _accessKeyId = CommonOptions.Text(
+    private readonly Option<string?> _accessKeyId = command.AddText(
         "--access-key-id-file",
         "Path to a file with the S3 access key ID. Defaults to the credentials of the AWS SDK, such as "
             + "$AWS_ACCESS_KEY_ID or $AWS_PROFILE.",
         "FILE"
     );
-    private readonly Option<string?> _secretAccessKey = CommonOptions.Text(
+    private readonly Option<string?> _secretAccessKey = command.AddText(
         "--secret-access-key-file",
         "Path to a file with the S3 secret access key.",
         "FILE"
     );
-    private readonly Option<string?> _serverSideEncryption = CommonOptions
-        .Text(
+    private readonly Option<string?> _serverSideEncryption = command
+        .AddText(
             "--server-side-encryption",
             "The encryption that each write requests from the S3 server. Defaults to that of the bucket.",
             "AES256|aws:kms|aws:kms:dsse"
         )
         .AcceptOnlyFromAmong("AES256", "aws:kms", "aws:kms:dsse");
-    private readonly Option<string?> _kmsKeyId = CommonOptions.Text(
+    private readonly Option<string?> _kmsKeyId = command.AddText(
         "--kms-key-id",
         "The ID, ARN or alias of the KMS key with which the S3 server encrypts new objects. Implies aws:kms.",
         "KEY"
     );
-    private readonly Option<string?> _encryptionKey = CommonOptions.Text(
+    private readonly Option<string?> _encryptionKey = command.AddText(
         "--encryption-key-file",
         "Path to the file with the key of an encrypted backup.",
         "FILE"
@@ -85,16 +85,6 @@ internal sealed class BackupOptions
 
     private Option[] S3Options =>
         [_endpoint, _region, _virtualHosted, _caFile, _accessKeyId, _secretAccessKey, _serverSideEncryption, _kmsKeyId];
-
-    /// <summary>Adds the flags to the command and all its subcommands.</summary>
-    public void AddTo(Command command)
-    {
-        foreach (var option in S3Options.Prepend(_from).Append(_encryptionKey))
-        {
-            option.Recursive = true;
-            command.Add(option);
-        }
-    }
 
     /// <exception cref="CommandException">The flags are invalid.</exception>
     /// <exception cref="BackupException">The location has no backup that this release and key can read.</exception>

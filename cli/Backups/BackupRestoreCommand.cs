@@ -34,23 +34,19 @@ internal static class BackupRestoreCommand
 
     public static Command Create(CliServices services, BackupOptions options)
     {
-        var target = new TargetClusterOptions();
-        var restore = new RestoreOptions();
-        var dryRun = CommonOptions.Flag(
-            "--dry-run",
-            "Print what would change, and change nothing. With --bootstrap-servers, also check the target cluster."
-        );
-        var output = CommonOptions.Output("text", "json", "yaml");
         var command = new DocumentedCommand(
             "restore",
             "Restore topics and the offsets of their consumer groups into missing or empty topics.",
             Help
         );
-        target.AddTo(command);
-        restore.AddTo(command);
+        var target = new TargetClusterOptions(command);
+        var restore = new RestoreOptions(command);
         command.Add(options.Journal);
-        command.Add(dryRun);
-        command.Add(output);
+        var dryRun = command.AddFlag(
+            "--dry-run",
+            "Print what would change, and change nothing. With --bootstrap-servers, also check the target cluster."
+        );
+        var output = command.AddOutput("text", "json", "yaml");
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

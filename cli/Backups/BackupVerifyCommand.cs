@@ -32,29 +32,22 @@ internal static class BackupVerifyCommand
 
     public static Command Create(CliServices services, BackupOptions options)
     {
-        var quick = CommonOptions.Flag(
+        var command = new DocumentedCommand("verify", "Check that no object of a backup is missing or damaged.", Help);
+        var quick = command.AddFlag(
             "--quick",
             "Check only the hash chain, the presence of the objects and their sizes, without downloading records."
         );
-        var expected = CommonOptions.Text(
+        var expected = command.AddText(
             "--expect-hash",
             "The hash of a checkpoint that the backup must contain. It reveals the loss of the latest checkpoints.",
             "HASH"
         );
-        var against = CommonOptions.Flag(
+        var against = command.AddFlag(
             "--against-cluster",
             "Also compare every record of the last recovery point with the cluster that was backed up."
         );
-        var cluster = new TargetClusterOptions("that was backed up");
-        var output = CommonOptions.Output("text", "json", "yaml");
-        var command = new DocumentedCommand("verify", "Check that no object of a backup is missing or damaged.", Help)
-        {
-            quick,
-            expected,
-            against,
-            output,
-        };
-        cluster.AddTo(command);
+        var output = command.AddOutput("text", "json", "yaml");
+        var cluster = new TargetClusterOptions(command, "that was backed up");
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

@@ -6,67 +6,64 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Cli.Backups;
 
 /// <summary>The flags that say what <c>backup create</c> copies, and how.</summary>
-internal sealed class CreateOptions
+internal sealed class CreateOptions(Command command)
 {
     /// <summary>The length of a round, which is also the most work that an interruption loses.</summary>
     private static readonly TimeSpan RoundDuration = TimeSpan.FromSeconds(30);
 
-    private readonly Option<string[]> _includeTopics = RestoreOptions.Names(
+    private readonly Option<string[]> _includeTopics = command.AddOption<string[]>(
         "--include-topic",
-        "Include only these topics. An asterisk (*) matches any text. Can be repeated."
+        "Include only these topics. An asterisk (*) matches any text. Can be repeated.",
+        "PATTERN"
     );
-    private readonly Option<string[]> _excludeTopics = RestoreOptions.Names(
+    private readonly Option<string[]> _excludeTopics = command.AddOption<string[]>(
         "--exclude-topic",
-        "Exclude these topics. Can be repeated."
+        "Exclude these topics. Can be repeated.",
+        "PATTERN"
     );
-    private readonly Option<string[]> _includeGroups = RestoreOptions.Names(
+    private readonly Option<string[]> _includeGroups = command.AddOption<string[]>(
         "--include-group",
-        "Include only these groups. Can be repeated."
+        "Include only these groups. Can be repeated.",
+        "PATTERN"
     );
-    private readonly Option<string[]> _excludeGroups = RestoreOptions.Names(
+    private readonly Option<string[]> _excludeGroups = command.AddOption<string[]>(
         "--exclude-group",
-        "Exclude these groups. Can be repeated."
+        "Exclude these groups. Can be repeated.",
+        "PATTERN"
     );
-    private readonly Option<string[]> _schemaTopics = new("--schema-topic")
-    {
-        Description = "The topic of a schema registry, which is always copied and is restored first. Can be repeated.",
-        HelpName = "TOPIC",
-    };
-    private readonly Option<string?> _retention = CommonOptions.Text(
+    private readonly Option<string[]> _schemaTopics = command.AddOption<string[]>(
+        "--schema-topic",
+        "The topic of a schema registry, which is always copied and is restored first. Can be repeated.",
+        "TOPIC"
+    );
+    private readonly Option<string?> _retention = command.AddText(
         "--retention",
         "Expire the checkpoints that are older than this, such as 30d. By default, nothing expires.",
         "DURATION"
     );
-    private readonly Option<string?> _compression = CommonOptions
-        .Text(
+    private readonly Option<string?> _compression = command
+        .AddText(
             "--compression",
             "The compression codec. It applies to stored records that their producers did not compress. "
                 + "Defaults to zstd.",
             "zstd|none"
         )
         .AcceptOnlyFromAmong("zstd", "none");
-    private readonly Option<string?> _rate = CommonOptions.Text(
+    private readonly Option<string?> _rate = command.AddText(
         "--max-bytes-per-second",
         "Limit the transfer rate, such as 50Mi. It applies to reads from Kafka.",
         "QUANTITY"
     );
-    private readonly Option<string?> _commit = CommonOptions.Text(
+    private readonly Option<string?> _commit = command.AddText(
         "--git-commit",
         "The Git commit to record in the checkpoint, for 'backup restore --at-commit'.",
         "SHA"
     );
-    private readonly Option<string?> _timeout = CommonOptions.Text(
+    private readonly Option<string?> _timeout = command.AddText(
         "--timeout",
         "The maximum time to wait. It applies to outages and open transactions, not to the copy. Defaults to 2m.",
         "DURATION"
     );
-
-    public void AddTo(Command command)
-    {
-        Option[] selection = [_includeTopics, _excludeTopics, _includeGroups, _excludeGroups, _schemaTopics];
-        foreach (var option in selection.Concat([_retention, _compression, _rate, _commit, _timeout]))
-            command.Add(option);
-    }
 
     /// <summary>Returns the settings, with an empty owner.</summary>
     /// <exception cref="CommandException">A flag is invalid.</exception>

@@ -8,83 +8,87 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Cli.Backups;
 
 /// <summary>The flags that say what a restore writes.</summary>
-internal sealed class RestoreOptions
+internal sealed class RestoreOptions(Command command)
 {
     private const string RemoveMembers = "remove-members";
 
-    private readonly Option<string[]> _includeTopics = Names(
+    private readonly Option<string[]> _includeTopics = command.AddOption<string[]>(
         "--include-topic",
-        "Include only these topics. An asterisk (*) matches any text. Can be repeated."
+        "Include only these topics. An asterisk (*) matches any text. Can be repeated.",
+        "PATTERN"
     );
-    private readonly Option<string[]> _excludeTopics = Names(
+    private readonly Option<string[]> _excludeTopics = command.AddOption<string[]>(
         "--exclude-topic",
-        "Exclude these topics. Can be repeated."
+        "Exclude these topics. Can be repeated.",
+        "PATTERN"
     );
-    private readonly Option<string[]> _rename = new("--rename")
-    {
-        Description = "Restore a topic under another name. Both names can have one asterisk (*). Can be repeated.",
-        HelpName = "FROM=TO",
-    };
-    private readonly Option<string?> _time = CommonOptions.Text(
+    private readonly Option<string[]> _rename = command.AddOption<string[]>(
+        "--rename",
+        "Restore a topic under another name. Both names can have one asterisk (*). Can be repeated.",
+        "FROM=TO"
+    );
+    private readonly Option<string?> _time = command.AddText(
         "--at-time",
         "Restore the last checkpoint at or before this time, such as 2026-03-01T12:00:00Z.",
         "TIME"
     );
-    private readonly Option<long?> _checkpoint = new("--at-checkpoint")
-    {
-        Description = "Restore the checkpoint with this number.",
-        HelpName = "NUMBER",
-    };
-    private readonly Option<string?> _commit = CommonOptions.Text(
+    private readonly Option<long?> _checkpoint = command.AddOption<long?>(
+        "--at-checkpoint",
+        "Restore the checkpoint with this number.",
+        "NUMBER"
+    );
+    private readonly Option<string?> _commit = command.AddText(
         "--at-commit",
         "Restore the last checkpoint that was taken while this Git commit was active.",
         "SHA"
     );
-    private readonly Option<string[]> _includeGroups = Names(
+    private readonly Option<string[]> _includeGroups = command.AddOption<string[]>(
         "--include-group",
-        "Include only these groups. Can be repeated."
+        "Include only these groups. Can be repeated.",
+        "PATTERN"
     );
-    private readonly Option<string[]> _excludeGroups = Names(
+    private readonly Option<string[]> _excludeGroups = command.AddOption<string[]>(
         "--exclude-group",
-        "Exclude these groups. Can be repeated."
+        "Exclude these groups. Can be repeated.",
+        "PATTERN"
     );
-    private readonly Option<string> _activeGroups = new Option<string>("--active-groups")
-    {
-        Description = "Whether to wait for a consumer group that has members, or to remove them.",
-        HelpName = $"wait|{RemoveMembers}",
-        DefaultValueFactory = _ => "wait",
-    }.AcceptOnlyFromAmong("wait", RemoveMembers);
-    private readonly Option<bool> _acls = CommonOptions.Flag("--acls", "Also create all ACLs of the checkpoint.");
-    private readonly Option<bool> _quotas = CommonOptions.Flag("--quotas", "Also set all quotas of the checkpoint.");
-    private readonly Option<bool> _noSchemas = CommonOptions.Flag(
+    private readonly Option<string> _activeGroups = command.AddChoice(
+        "--active-groups",
+        "Whether to wait for a consumer group that has members, or to remove them.",
+        "wait",
+        RemoveMembers
+    );
+    private readonly Option<bool> _acls = command.AddFlag("--acls", "Also create all ACLs of the checkpoint.");
+    private readonly Option<bool> _quotas = command.AddFlag("--quotas", "Also set all quotas of the checkpoint.");
+    private readonly Option<bool> _noSchemas = command.AddFlag(
         "--no-schemas",
         "Neither restore nor check the topics of schema registries."
     );
-    private readonly Option<bool> _noFence = CommonOptions.Flag(
+    private readonly Option<bool> _noFence = command.AddFlag(
         "--no-fence",
         "Add no ACLs that keep clients away from the topics. Required if you are not a super user."
     );
-    private readonly Option<bool> _acceptLoss = CommonOptions.Flag(
+    private readonly Option<bool> _acceptLoss = command.AddFlag(
         "--accept-record-loss",
         "Restore although the retention or the cleanup policy of a target topic would delete restored records."
     );
-    private readonly Option<string?> _compression = CommonOptions
-        .Text(
+    private readonly Option<string?> _compression = command
+        .AddText(
             "--compression",
             "The compression codec. The brokers apply it. Defaults to the compression.type of each topic.",
             string.Join('|', TopicConfigs.Codecs)
         )
         .AcceptOnlyFromAmong(TopicConfigs.Codecs);
-    private readonly Option<string?> _rate = CommonOptions.Text(
+    private readonly Option<string?> _rate = command.AddText(
         "--max-bytes-per-second",
         "Limit the transfer rate, such as 50Mi. It applies to writing records and to reading them back.",
         "QUANTITY"
     );
-    private readonly Option<string?> _id = CreateId("Defaults to a hash of the selection and the cluster ID.");
+    private readonly Option<string?> _id = AddId(command, "Defaults to a hash of the selection and the cluster ID.");
 
     /// <param name="note">A sentence that follows the general description.</param>
-    public static Option<string?> CreateId(string note) =>
-        CommonOptions.Text("--id", $"The ID of the restore. {note}", "ID");
+    public static Option<string?> AddId(Command command, string note) =>
+        command.AddText("--id", $"The ID of the restore. {note}", "ID");
 
     /// <exception cref="CommandException">The flag is missing.</exception>
     public static string ReadRequiredId(Option<string?> option, ParseResult parsed)
@@ -92,14 +96,6 @@ internal sealed class RestoreOptions
         var id = parsed.GetValue(option) ?? throw new CommandException("no restore is specified; pass --id");
         RestoreIds.Check(id);
         return id;
-    }
-
-    public void AddTo(Command command)
-    {
-        Option[] selection = [_includeTopics, _excludeTopics, _rename, _time, _checkpoint, _commit];
-        Option[] metadata = [_includeGroups, _excludeGroups, _activeGroups, _acls, _quotas, _noSchemas];
-        foreach (var option in selection.Concat(metadata).Concat([_noFence, _acceptLoss, _compression, _rate, _id]))
-            command.Add(option);
     }
 
     /// <summary>Returns the settings. Their id is empty unless the flag gives one.</summary>
@@ -132,9 +128,6 @@ internal sealed class RestoreOptions
         string[] Split(Option<string[]> option) =>
             [.. (parsed.GetValue(option) ?? []).SelectMany(value => value.Split(','))];
     }
-
-    public static Option<string[]> Names(string name, string description) =>
-        new(name) { Description = description, HelpName = "PATTERN" };
 
     private static TopicRename ParseRename(string text) =>
         text.Split('=') is [{ Length: > 0 } from, { Length: > 0 } to]

@@ -8,23 +8,17 @@ namespace GitOpsKafka.Cli.Backups;
 
 /// <summary>The flags that connect to the cluster that a backup command works on.</summary>
 /// <param name="purpose">Completes "the cluster" in the help text.</param>
-internal sealed class TargetClusterOptions(string purpose = "to restore to")
+internal sealed class TargetClusterOptions(Command command, string purpose = "to restore to")
 {
     // There is no environment variable, because that of the audit commands names the cluster of the event topic.
-    private readonly Option<string?> _bootstrap = CommonOptions.Text(
+    private readonly Option<string?> _bootstrap = command.AddText(
         SharedSwitches.BootstrapServers.Name,
         $"The bootstrap servers of a Kafka cluster. Pass those of the cluster {purpose}.",
         "HOST:PORT"
     );
-    private readonly Option<string?> _config = KafkaProperties.CreateOption();
+    private readonly Option<string?> _config = KafkaProperties.AddOption(command);
 
     public static CommandException Missing() => new("no target cluster is specified; pass --bootstrap-servers");
-
-    public void AddTo(Command command)
-    {
-        command.Add(_bootstrap);
-        command.Add(_config);
-    }
 
     /// <summary>Creates the client, or returns null if no cluster is specified. It connects on first use.</summary>
     public ClusterClient? CreateClient(ParseResult parsed, CliServices services)

@@ -26,19 +26,14 @@ internal static class CheckCommand
 
     public static Command Create(CliServices services)
     {
-        var pre = CommonOptions.Flag("--pre", "Check only the prerequisites of an installation.");
-        var output = CommonOptions.Output("text", "json", "yaml");
-        var target = new TargetOptions(hasTimeout: false);
         var command = new DocumentedCommand(
             "check",
             "Check the cluster and the installation, and print a remedy for each problem.",
             Help
-        )
-        {
-            pre,
-            output,
-        };
-        target.AddTo(command);
+        );
+        var pre = command.AddFlag("--pre", "Check only the prerequisites of an installation.");
+        var output = command.AddOutput("text", "json", "yaml");
+        var target = new TargetOptions(command, hasTimeout: false);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

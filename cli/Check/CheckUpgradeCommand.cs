@@ -33,25 +33,20 @@ internal static class CheckUpgradeCommand
 
     public static Command Create(CliServices services)
     {
-        var namespaceOption = CommonOptions.Namespace(
-            "A comma-separated list of namespaces. Defaults to the namespace of the current context."
-        );
-        var allNamespaces = CommonOptions.AllNamespaces();
-        var kubernetes = new KubernetesOptions();
         var command = new DocumentedCommand(
             "check-upgrade",
             "List the operations of an earlier release that must finish before an upgrade to this version.",
             Help
-        )
-        {
-            namespaceOption,
-            allNamespaces,
-        };
-        kubernetes.AddTo(command);
+        );
+        var namespaceOption = command.AddNamespace(
+            "A comma-separated list of namespaces. Defaults to the namespace of the current context."
+        );
+        var allNamespaces = command.AddAllNamespaces();
+        var kubernetes = new KubernetesOptions(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                using var access = services.Kubernetes(kubernetes.Read(parsed, services));
+                using var access = kubernetes.Connect(parsed, services);
                 var namespaces = parsed.GetValue(allNamespaces)
                     ? null
                     : parsed.GetValue(namespaceOption) ?? access.Namespace;

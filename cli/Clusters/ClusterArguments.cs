@@ -9,29 +9,12 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Cli.Clusters;
 
 /// <summary>The arguments and flags with which a command selects one live KafkaCluster.</summary>
-internal class ClusterArguments
+internal sealed class ClusterArguments(Command command)
 {
-    private readonly Argument<string> _name = new("NAME") { Description = "The name of the KafkaCluster." };
-    private readonly Option<string?> _namespace = CommonOptions.Text(
-        "--namespace",
-        "The namespace of the KafkaCluster. Defaults to the namespace of the current context.",
-        "NAMESPACE",
-        "-n"
+    private readonly Argument<string> _name = command.AddArgument("NAME", "The name of the KafkaCluster.");
+    private readonly Option<string?> _namespace = command.AddNamespace(
+        "The namespace of the KafkaCluster. Defaults to the namespace of the current context."
     );
-    private readonly KubernetesOptions _kubernetes = new();
-
-    /// <param name="options">The flags that the help lists between the namespace and the kubeconfig.</param>
-    public void AddTo(Command command, IEnumerable<Option> options)
-    {
-        command.Add(_name);
-        command.Add(_namespace);
-        foreach (var option in options)
-            command.Add(option);
-        _kubernetes.AddTo(command);
-    }
-
-    public KubernetesAccess ConnectToKubernetes(ParseResult parsed, CliServices services) =>
-        services.Kubernetes(_kubernetes.Read(parsed, services));
 
     /// <returns>The live KafkaCluster.</returns>
     /// <exception cref="CommandException">The cluster does not exist.</exception>

@@ -25,38 +25,36 @@ internal static class ReplaceCommand
 
     public static Command Create(CliServices services)
     {
-        var cluster = new ClusterArguments();
-        var node = new Option<string>("--node")
-        {
-            Description = "The ID of the broker or controller, or the name of its pod.",
-            HelpName = "ID",
-            Required = true,
-        };
-        var dryRun = CommonOptions.Flag(
-            "--dry-run",
-            "Print what would change, and change nothing. Also checks with Kafka whether that is safe now."
-        );
-        var yes = CommonOptions.Flag("--yes", "Do not ask for confirmation.", "-y");
-        var timeout = new Option<string>("--timeout")
-        {
-            Description = "The maximum time to wait. The replacement continues afterward.",
-            HelpName = "DURATION",
-            DefaultValueFactory = _ => "30m",
-        };
         var command = new DocumentedCommand(
             "replace",
             "Replace a broker or controller with an empty one. A worker deletes its pod and its PVCs as soon as "
                 + "the other nodes have all its data.",
             Help
-        )
-        {
-            node,
-        };
-        cluster.AddTo(command, [dryRun, yes, timeout]);
-        var servers = new ServerAddressOption();
-        var portForward = new PortForwardOption();
-        servers.AddTo(command);
-        portForward.AddTo(command);
+        );
+        var node = command.Declare(
+            new Option<string>("--node")
+            {
+                Description = "The ID of the broker or controller, or the name of its pod.",
+                HelpName = "ID",
+                Required = true,
+            }
+        );
+        var cluster = new ClusterArguments(command);
+        var dryRun = command.AddFlag(
+            "--dry-run",
+            "Print what would change, and change nothing. Also checks with Kafka whether that is safe now."
+        );
+        var yes = command.AddFlag("--yes", "Do not ask for confirmation.", "-y");
+        var timeout = command
+            .AddOption<string>(
+                "--timeout",
+                "The maximum time to wait. The replacement continues afterward.",
+                "DURATION"
+            )
+            .WithDefault("30m");
+        var kubernetesOptions = new KubernetesOptions(command);
+        var servers = new ServerAddressOption(command);
+        var portForward = new PortForwardOption(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
@@ -68,7 +66,7 @@ internal static class ReplaceCommand
                     IsConfirmed = parsed.GetValue(yes),
                     IsDryRun = parsed.GetValue(dryRun),
                 };
-                using var kubernetes = cluster.ConnectToKubernetes(parsed, services);
+                using var kubernetes = kubernetesOptions.Connect(parsed, services);
                 var live = await cluster.GetClusterAsync(parsed, kubernetes, cancellationToken);
                 using var forwarder = services.Forwarder(() => kubernetes.Api, portForward.Read(parsed));
                 var routes = new ServerRoutes(servers.Read(parsed, ResourceKinds.ResourceOf(live.Key)), forwarder);

@@ -32,17 +32,16 @@ internal static class AuditCommand
 
     public static Command Create(CliServices services)
     {
-        var logOptions = new AuditLogOptions();
-        var command = new DocumentedCommand("audit", "Read and verify the audit log.", Help)
-        {
+        var command = new DocumentedCommand("audit", "Read and verify the audit log.", Help);
+        var logOptions = new AuditLogOptions(command, hasFile: true);
+        command.ShareOptionsWith(
             AuditListCommand.Create(services, logOptions),
             AuditShowCommand.Create(services, logOptions),
             AuditStateCommand.Create(services, logOptions),
             AuditVerifyCommand.Create(services, logOptions),
             AuditFollowCommand.Create(services, logOptions),
-            AuditExportCommand.Create(services, logOptions),
-        };
-        logOptions.AddTo(command);
+            AuditExportCommand.Create(services, logOptions)
+        );
         return command;
     }
 }

@@ -33,10 +33,11 @@ internal static class AuditExportCommand
                 + "of each record.",
             Help
         );
+        var log = new AuditLogOpener(command, logOptions);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                using var auditLog = await logOptions.OpenAsync(parsed, services, cancellationToken);
+                using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
                 return await RunAsync(services.Console, auditLog.Source, cancellationToken);
             }
         );

@@ -28,23 +28,20 @@ internal static class AuditFollowCommand
 
     public static Command Create(CliServices services, AuditLogOptions logOptions)
     {
-        var filter = new AuditFilterOptions();
-        var output = CommonOptions.Output("text", "json", "yaml");
         var command = new DocumentedCommand(
             "follow",
             "Stream events as they are published. JSON output has one line per event, and YAML output has "
                 + "one document per event.",
             Help
-        )
-        {
-            output,
-        };
-        filter.AddTo(command);
+        );
+        var output = command.AddOutput("text", "json", "yaml");
+        var filter = new AuditFilterOptions(command);
+        var log = new AuditLogOpener(command, logOptions);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
                 var entryFilter = filter.Read(parsed, services.Time);
-                using var auditLog = await logOptions.OpenAsync(parsed, services, cancellationToken);
+                using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
                 return await RunAsync(
                     services.Console,
                     auditLog.Source,

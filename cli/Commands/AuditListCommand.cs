@@ -35,20 +35,19 @@ internal static class AuditListCommand
 
     public static Command Create(CliServices services, AuditLogOptions logOptions)
     {
-        var filter = new AuditFilterOptions();
-        var open = CommonOptions.Flag("--open", "Show only changes that have no outcome yet.");
-        var rejected = CommonOptions.Flag(
+        var command = new DocumentedCommand(
+            "list",
+            "List changes with their time, resource, author and outcome.",
+            Help
+        );
+        var open = command.AddFlag("--open", "Show only changes that have no outcome yet.");
+        var rejected = command.AddFlag(
             "--include-rejected",
             "Also show rejected commits, and requests that the webhook denied."
         );
-        var output = CommonOptions.Output("table", "json", "yaml", "name");
-        var command = new DocumentedCommand("list", "List changes with their time, resource, author and outcome.", Help)
-        {
-            open,
-            rejected,
-            output,
-        };
-        filter.AddTo(command);
+        var output = command.AddOutput("table", "json", "yaml", "name");
+        var filter = new AuditFilterOptions(command);
+        var log = new AuditLogOpener(command, logOptions);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
@@ -57,7 +56,7 @@ internal static class AuditListCommand
                         "--include-rejected cannot be used with --open or -o name, because a rejection is not a change"
                     );
                 var entryFilter = filter.Read(parsed, services.Time);
-                using var auditLog = await logOptions.OpenAsync(parsed, services, cancellationToken);
+                using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
                 return await RunAsync(
                     services.Console,
                     auditLog.Source,

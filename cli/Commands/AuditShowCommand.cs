@@ -25,21 +25,18 @@ internal static class AuditShowCommand
 
     public static Command Create(CliServices services, AuditLogOptions logOptions)
     {
-        var id = new Argument<string>("ID") { Description = "The id of the change, or a unique prefix of it." };
-        var output = CommonOptions.Output("text", "json", "yaml");
         var command = new DocumentedCommand(
             "show",
             "Show the cause, fields, effects, events and outcome of a change.",
             Help
-        )
-        {
-            id,
-            output,
-        };
+        );
+        var id = command.AddArgument("ID", "The id of the change, or a unique prefix of it.");
+        var output = command.AddOutput("text", "json", "yaml");
+        var log = new AuditLogOpener(command, logOptions);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                using var auditLog = await logOptions.OpenAsync(parsed, services, cancellationToken);
+                using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
                 return await RunAsync(
                     services.Console,
                     auditLog.Source,

@@ -28,30 +28,24 @@ internal static class AuditStateCommand
 
     public static Command Create(CliServices services, AuditLogOptions logOptions)
     {
-        var resource = new Argument<string?>("RESOURCE")
-        {
-            Description = "KIND/NAMESPACE/NAME, or KIND/NAME with --namespace. Defaults to all resources.",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        var at = CommonOptions.Text(
+        var command = new DocumentedCommand(
+            "state",
+            "Show the manifests of resources at a past time, and the commits that produced them.",
+            Help
+        );
+        var resource = command.AddOptionalArgument(
+            "RESOURCE",
+            "KIND/NAMESPACE/NAME, or KIND/NAME with --namespace. Defaults to all resources."
+        );
+        var at = command.AddText(
             "--at",
             "A timestamp, such as 2026-03-01T12:00:00Z, or a duration before now, such as 1h30m or 7d. "
                 + "Defaults to now.",
             "WHEN"
         );
-        var @namespace = CommonOptions.Namespace("Show only resources in this namespace. Defaults to all namespaces.");
-        var output = CommonOptions.Output("yaml", "json");
-        var command = new DocumentedCommand(
-            "state",
-            "Show the manifests of resources at a past time, and the commits that produced them.",
-            Help
-        )
-        {
-            resource,
-            at,
-            @namespace,
-            output,
-        };
+        var @namespace = command.AddNamespace("Show only resources in this namespace. Defaults to all namespaces.");
+        var output = command.AddOutput("yaml", "json");
+        var log = new AuditLogOpener(command, logOptions);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
@@ -60,7 +54,7 @@ internal static class AuditStateCommand
                 var query = parsed.GetValue(resource) is { } text
                     ? new PastStateQuery(time, AuditFilterOptions.ParseResource("resource", text, scope))
                     : new PastStateQuery(time, Namespace: scope);
-                using var auditLog = await logOptions.OpenAsync(parsed, services, cancellationToken);
+                using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
                 var state = await query.RunAsync(auditLog.Source, cancellationToken);
                 services.Console.WriteData(DocumentSerializer.Serialize(parsed.GetRequiredValue(output), state));
                 return Summarize(services.Console, query, state);

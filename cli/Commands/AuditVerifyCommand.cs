@@ -38,31 +38,27 @@ internal static class AuditVerifyCommand
 
     public static Command Create(CliServices services, AuditLogOptions logOptions)
     {
-        var heads = CommonOptions.Text(
+        var command = new DocumentedCommand(
+            "verify",
+            "Verify the hash chains to detect altered, removed, inserted or reordered events.",
+            Help
+        );
+        var heads = command.AddText(
             "--heads",
             "Path to the output of an earlier 'audit verify -o json'. "
                 + "Each hash chain must still contain the head that was saved there.",
             "FILE"
         );
-        var output = CommonOptions.Output("text", "json", "yaml");
-        var command = new DocumentedCommand(
-            "verify",
-            "Verify the hash chains to detect altered, removed, inserted or reordered events.",
-            Help
-        )
-        {
-            heads,
-            output,
-        };
-        var checkpointOptions = new CheckpointOptions();
-        checkpointOptions.AddTo(command);
+        var output = command.AddOutput("text", "json", "yaml");
+        var checkpointOptions = new CheckpointOptions(command);
+        var log = new AuditLogOpener(command, logOptions);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
                 var savedHeads = parsed.GetValue(heads) is { } file
                     ? await ReadHeadsAsync(services.FullPath(file), cancellationToken)
                     : [];
-                using var auditLog = await logOptions.OpenAsync(parsed, services, cancellationToken);
+                using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
                 var evidence = await checkpointOptions.ReadAsync(parsed, services, auditLog, cancellationToken);
                 return await RunAsync(
                     services,

@@ -24,12 +24,9 @@ internal static class CompletionCommand
 
     public static Command Create(CliServices services)
     {
-        var shell = new Argument<string>("SHELL") { Description = "The shell. One of: bash, zsh, fish." };
+        var command = new DocumentedCommand("completion", "Generate the completion script for a shell.", Help);
+        var shell = command.AddArgument("SHELL", "The shell. One of: bash, zsh, fish.");
         shell.AcceptOnlyFromAmong("bash", "zsh", "fish");
-        var command = new DocumentedCommand("completion", "Generate the completion script for a shell.", Help)
-        {
-            shell,
-        };
         command.SetAction(parsed =>
         {
             services.Console.WriteData(CompletionScripts.For(parsed.GetRequiredValue(shell)));

@@ -37,12 +37,12 @@ internal static class FailureConditions
 
     private static string Names => string.Join(", ", All.Select(condition => condition.Name));
 
-    public static Option<string[]> CreateOption() =>
-        new("--fail-on")
-        {
-            Description = $"Exit with 3 if the plan meets one of these conditions, separated by commas: {Names}.",
-            HelpName = "CONDITIONS",
-        };
+    public static Option<string[]> AddOption(Command command) =>
+        command.AddOption<string[]>(
+            "--fail-on",
+            $"Exit with 3 if the plan meets one of these conditions, separated by commas: {Names}.",
+            "CONDITIONS"
+        );
 
     /// <exception cref="CommandException">A name is unknown, or its condition can never be met.</exception>
     public static IReadOnlyList<string> Parse(string[]? values, bool withKafka)

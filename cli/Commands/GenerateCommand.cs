@@ -30,22 +30,15 @@ internal static class GenerateCommand
 
     public static Command Create(CliServices services)
     {
-        var check = CommonOptions.Flag("--check", "List the files that are outdated or missing, without writing them.");
-        var folder = new Option<string>("--output")
-        {
-            Description = "The directory that contains manifests and docs.",
-            HelpName = "DIR",
-            DefaultValueFactory = _ => ".",
-        };
         var command = new DocumentedCommand(
             "generate",
             "Generate the CustomResourceDefinitions, the CEL validation rules, the API reference and the JSON Schema.",
             Help
-        )
-        {
-            check,
-            folder,
-        };
+        );
+        var check = command.AddFlag("--check", "List the files that are outdated or missing, without writing them.");
+        var folder = command
+            .AddOption<string>("--output", "The directory that contains manifests and docs.", "DIR")
+            .WithDefault(".");
         command.SetAction(
             (parsed, cancellationToken) =>
             {

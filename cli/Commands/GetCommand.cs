@@ -30,42 +30,26 @@ internal static class GetCommand
 
     public static Command Create(CliServices services)
     {
-        var kind = new Argument<string?>("KIND")
-        {
-            Description =
-                "A comma-separated list of kinds, plural names or short names, such as topics or gkt. KIND/NAME "
-                + "selects one resource. Defaults to all kinds.",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
+        var command = new DocumentedCommand("get", "Display resources and their state.", Help);
+        var kind = command.AddOptionalArgument(
+            "KIND",
+            "A comma-separated list of kinds, plural names or short names, such as topics or gkt. KIND/NAME "
+                + "selects one resource. Defaults to all kinds."
+        );
         kind.CompletionSources.Add(_ => KindNames.All);
-        var names = new Argument<string[]>("NAME")
-        {
-            Description = "The names of the resources. Defaults to all resources.",
-            Arity = ArgumentArity.ZeroOrMore,
-        };
-        var namespaceOption = CommonOptions.Namespace(
+        var names = command.AddArgumentList("NAME", "The names of the resources. Defaults to all resources.");
+        var namespaceOption = command.AddNamespace(
             "The namespace of the resources. Defaults to the namespace of the current context."
         );
-        var allNamespaces = CommonOptions.AllNamespaces();
-        var selector = CommonOptions.Text("--selector", "A label selector, such as team=payments.", "SELECTOR", "-l");
-        var watch = CommonOptions.Flag("--watch", "After listing the resources, watch for changes.", "-w");
-        var output = CommonOptions.Output("table", "wide", "json", "yaml", "name");
-        var kubernetes = new KubernetesOptions();
-        var command = new DocumentedCommand("get", "Display resources and their state.", Help)
-        {
-            kind,
-            names,
-            namespaceOption,
-            allNamespaces,
-            selector,
-            watch,
-            output,
-        };
-        kubernetes.AddTo(command);
+        var allNamespaces = command.AddAllNamespaces();
+        var selector = command.AddText("--selector", "A label selector, such as team=payments.", "SELECTOR", "-l");
+        var watch = command.AddFlag("--watch", "After listing the resources, watch for changes.", "-w");
+        var output = command.AddOutput("table", "wide", "json", "yaml", "name");
+        var kubernetes = new KubernetesOptions(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                using var access = services.Kubernetes(kubernetes.Read(parsed, services));
+                using var access = kubernetes.Connect(parsed, services);
                 var @namespace = parsed.GetValue(allNamespaces)
                     ? null
                     : parsed.GetValue(namespaceOption) ?? access.Namespace;

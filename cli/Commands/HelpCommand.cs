@@ -23,11 +23,8 @@ internal static class HelpCommand
 
     public static Command Create(CliServices services)
     {
-        var words = new Argument<string[]>("COMMAND")
-        {
-            Description = "A command, optionally followed by a subcommand.",
-            Arity = ArgumentArity.ZeroOrMore,
-        };
+        var command = new DocumentedCommand("help", "Show the help of a command.", Help);
+        var words = command.AddArgumentList("COMMAND", "A command, optionally followed by a subcommand.");
         words.CompletionSources.Add(context =>
         {
             var parent = context.ParseResult.RootCommandResult.Command;
@@ -35,7 +32,6 @@ internal static class HelpCommand
                 parent = CommandPath.FindSubcommand(parent, token.Value) ?? parent;
             return parent.Subcommands.Select(subcommand => subcommand.Name);
         });
-        var command = new DocumentedCommand("help", "Show the help of a command.", Help) { words };
         command.SetAction(parsed =>
         {
             HelpPage.Write(

@@ -55,73 +55,55 @@ internal static class PlanCommand
 
     public static Command Create(CliServices services)
     {
-        var paths = new PathOptions();
-        var namespaceOption = CommonOptions.Namespace(SharedSwitches.DefaultNamespace.Help);
-        var revision = CommonOptions.Revision();
-        var baseRevision = CommonOptions.Text(
+        var command = new DocumentedCommand(
+            "plan",
+            "Preview the changes, their order, and the fields that cause pod restarts. Does not modify the cluster.",
+            Help
+        );
+        command.Aliases.Add("diff");
+        var revision = command.AddRevision();
+        var baseRevision = command.AddText(
             "--base",
             "Treat the resources in the directories at this Git revision as live. The plan starts from the merge "
                 + "base, and needs no cluster or credentials.",
             "REV"
         );
-        var source = CommonOptions.Text(
+        var namespaceOption = command.AddNamespace(SharedSwitches.DefaultNamespace.Help);
+        var source = command.AddText(
             SharedSwitches.Source.WithNote(
                 "Use the --source of the reconciler that tracks this repository, or NAMESPACE/NAME for a source that "
                     + "is defined in the cluster. Defaults to the repository name of the remote 'origin', or else the "
                     + "directory name. If no such source is installed, the source that manages the resources is used."
             )
         );
-        var withKafka = CommonOptions.Flag(
+        var withKafka = command.AddFlag(
             "--with-kafka",
             "Also query the Kafka clusters, schema registries and Connect clusters for their live topics, "
                 + "schemas and connectors, and let them validate the changes."
         );
-        var trustStorage = CommonOptions.Flag(
+        var trustStorage = command.AddFlag(
             RestorePreviewer.TrustFlag,
             "Preview a new KafkaRestore even if no live resource uses its storage. This sends the credentials that "
                 + "the manifest references to the server that it names, so use it only for reviewed manifests."
         );
-        var trustConnectors = CommonOptions.Flag(
+        var trustConnectors = command.AddFlag(
             PreviewContext.TrustFlag,
             "With --with-kafka, let Kafka Connect validate connectors together with their secrets. A plugin can send "
                 + "them to the server that the manifest names, so use it only for reviewed manifests."
         );
-        var details = CommonOptions.Flag("--details", "List every generated object and every warning.");
-        var failOn = FailureConditions.CreateOption();
-        var servers = new ServerAddressOption();
-        var portForward = new PortForwardOption();
-        var prune = CommonOptions.Flag(
+        var details = command.AddFlag("--details", "List every generated object and every warning.");
+        var failOn = FailureConditions.AddOption(command);
+        var output = command.AddOutput("text", "json", "yaml", "name", "markdown");
+        var paths = new PathOptions(command);
+        var prune = command.AddFlag(
             "--prune",
             $"{SharedSwitches.Prune.Help} By default, deletions are planned only if the input is a single directory. "
                 + "With --prune, any input counts as the whole source. With --prune=false, no deletions are planned."
         );
-        var output = CommonOptions.Output("text", "json", "yaml", "name", "markdown");
-        var kubernetes = new KubernetesOptions();
-        var command = new DocumentedCommand(
-            "plan",
-            "Preview the changes, their order, and the fields that cause pod restarts. Does not modify the cluster.",
-            Help
-        )
-        {
-            revision,
-            baseRevision,
-            namespaceOption,
-            source,
-            withKafka,
-            trustStorage,
-            trustConnectors,
-            details,
-            failOn,
-            output,
-        };
-        command.Aliases.Add("diff");
-        paths.AddTo(command);
-        command.Add(prune);
-        servers.AddTo(command);
-        portForward.AddTo(command);
-        kubernetes.AddTo(command);
-        var helm = new HelmFlags();
-        helm.AddTo(command);
+        var servers = new ServerAddressOption(command);
+        var portForward = new PortForwardOption(command);
+        var kubernetes = new KubernetesOptions(command);
+        var helm = new HelmFlags(command);
         command.SetAction(
             (parsed, cancellationToken) =>
                 new PlanHandler(services).RunAsync(

@@ -32,30 +32,24 @@ internal static class RemoveFinalizersCommand
 
     public static Command Create(CliServices services)
     {
-        var namespaceOption = CommonOptions.Namespace(
-            "A comma-separated list of namespaces. Defaults to the namespace of the current context."
-        );
-        var allNamespaces = CommonOptions.AllNamespaces();
-        var keepProtected = CommonOptions.Flag(
-            "--keep-protected",
-            "Skip terminating resources that have deletion protection. Without the finalizer, they are deleted."
-        );
-        var kubernetes = new KubernetesOptions();
         var command = new DocumentedCommand(
             "remove-finalizers",
             "Remove the finalizer of GitOpsKafka from all resources after an uninstall.",
             Help
-        )
-        {
-            namespaceOption,
-            allNamespaces,
-            keepProtected,
-        };
-        kubernetes.AddTo(command);
+        );
+        var namespaceOption = command.AddNamespace(
+            "A comma-separated list of namespaces. Defaults to the namespace of the current context."
+        );
+        var allNamespaces = command.AddAllNamespaces();
+        var keepProtected = command.AddFlag(
+            "--keep-protected",
+            "Skip terminating resources that have deletion protection. Without the finalizer, they are deleted."
+        );
+        var kubernetes = new KubernetesOptions(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                using var access = services.Kubernetes(kubernetes.Read(parsed, services));
+                using var access = kubernetes.Connect(parsed, services);
                 var namespaces = parsed.GetValue(allNamespaces)
                     ? null
                     : parsed.GetValue(namespaceOption) ?? access.Namespace;

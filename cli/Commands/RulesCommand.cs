@@ -27,19 +27,10 @@ internal static class RulesCommand
 
     public static Command Create(CliServices services)
     {
-        var id = new Argument<string?>("ID")
-        {
-            Description = "The id of a rule, such as KT-08.",
-            HelpName = "ID",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
+        var command = new DocumentedCommand("rules", "List the validation rules, or explain one rule.", Help);
+        var id = command.AddOptionalArgument("ID", "The id of a rule, such as KT-08.");
         id.CompletionSources.Add(_ => RuleCatalog.All.Select(rule => rule.Id).Distinct(StringComparer.Ordinal));
-        var output = CommonOptions.Output("table", "json", "yaml");
-        var command = new DocumentedCommand("rules", "List the validation rules, or explain one rule.", Help)
-        {
-            id,
-            output,
-        };
+        var output = command.AddOutput("table", "json", "yaml");
         command.SetAction(parsed => Run(services.Console, parsed.GetValue(id), parsed.GetRequiredValue(output)));
         return command;
     }

@@ -42,42 +42,32 @@ internal static class ValidateCommand
 
     public static Command Create(CliServices services)
     {
-        var paths = new PathOptions();
-        var namespaceOption = CommonOptions.Namespace(
-            SharedSwitches.DefaultNamespace.WithNote("If not set, every manifest must specify a namespace.").Help
+        var command = new DocumentedCommand(
+            "validate",
+            "Validate manifests without a cluster. To also check the rules for updates, use plan.",
+            Help
         );
-        var among = CommonOptions.Text(
+        var among = command.AddText(
             "--among",
             "Validate the files in the context of all manifests in this directory. "
                 + "Rules can see the clusters and topics in other files, and errors that the files cause in other "
                 + "files are also reported.",
             "DIR"
         );
-        var revision = CommonOptions.Revision();
-        var baseRevision = CommonOptions.Text(
+        var namespaceOption = command.AddNamespace(
+            SharedSwitches.DefaultNamespace.WithNote("If not set, every manifest must specify a namespace.").Help
+        );
+        var revision = command.AddRevision();
+        var baseRevision = command.AddText(
             "--base",
             "Treat the resources in the directories at this Git revision as live. As in the reconciler, a violation "
                 + "that they already have is then a warning.",
             "REV"
         );
-        var strict = CommonOptions.Flag("--strict", "Treat warnings as errors.");
-        var output = CommonOptions.Output("text", "json", "yaml", "sarif", "junit");
-        var command = new DocumentedCommand(
-            "validate",
-            "Validate manifests without a cluster. To also check the rules for updates, use plan.",
-            Help
-        )
-        {
-            among,
-            namespaceOption,
-            revision,
-            baseRevision,
-            strict,
-            output,
-        };
-        paths.AddTo(command);
-        var helm = new HelmFlags();
-        helm.AddTo(command);
+        var strict = command.AddFlag("--strict", "Treat warnings as errors.");
+        var output = command.AddOutput("text", "json", "yaml", "sarif", "junit");
+        var paths = new PathOptions(command);
+        var helm = new HelmFlags(command);
         command.SetAction(
             (parsed, cancellationToken) =>
                 new ValidateHandler(services).RunAsync(

@@ -16,11 +16,8 @@ internal static class VersionCommand
 
     public static Command Create(CliServices services)
     {
-        var output = CommonOptions.Output("text", "json", "yaml");
-        var command = new DocumentedCommand("version", "Print the client version and the supported API version.", Help)
-        {
-            output,
-        };
+        var command = new DocumentedCommand("version", "Print the client version and the supported API version.", Help);
+        var output = command.AddOutput("text", "json", "yaml");
         command.SetAction(parsed =>
         {
             if (parsed.GetRequiredValue(output) is "text")

@@ -28,14 +28,11 @@ internal static class OffsetsCommand
 
     public static Command Create(CliServices services)
     {
-        var resource = new ResourceArguments();
-        var servers = new ServerAddressOption();
-        var portForward = new PortForwardOption();
-        var output = CommonOptions.Output("yaml", "json");
-        var command = new DocumentedCommand("offsets", "Print the offsets of a connector.", Help) { output };
-        resource.AddTo(command);
-        servers.AddTo(command);
-        portForward.AddTo(command);
+        var command = new DocumentedCommand("offsets", "Print the offsets of a connector.", Help);
+        var output = command.AddOutput("yaml", "json");
+        var resource = new ResourceArguments(command);
+        var servers = new ServerAddressOption(command);
+        var portForward = new PortForwardOption(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

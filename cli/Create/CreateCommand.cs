@@ -45,39 +45,27 @@ internal static class CreateCommand
             # Change the retention in the existing manifest
             gitopskafka create topic shop.orders --retention 14d
             """;
-        var name = new Argument<string>("NAME") { Description = "The name of the topic in Kafka." };
-        var partitions = new Option<int?>("--partitions") { Description = "The number of partitions.", HelpName = "N" };
-        var factor = new Option<int?>("--replication-factor")
-        {
-            Description = "The number of replicas.",
-            HelpName = "N",
-        };
-        var retention = CommonOptions.Text("--retention", "The value of retention.ms, such as 7d.", "DURATION");
-        var retentionBytes = CommonOptions.Text(
-            "--retention-bytes",
-            "The value of retention.bytes, such as 10Gi.",
-            "SIZE"
-        );
-        var config = ManifestOptions.Repeated(
-            "--config",
-            "Topic configuration. Milliseconds and bytes can have a unit.",
-            "KEY=VALUE"
-        );
-        var common = new ManifestOptions();
         var command = new DocumentedCommand(
             "topic",
             "Write the manifest of a topic, or change the given values in it.",
             new(Examples, ExitCodes)
-        )
-        {
-            name,
-            partitions,
-            factor,
-            retention,
-            retentionBytes,
-            config,
-        };
-        common.AddTo(command);
+        );
+        var name = command.AddArgument("NAME", "The name of the topic in Kafka.");
+        var partitions = command.AddOption<int?>("--partitions", "The number of partitions.", "N");
+        var factor = command.AddOption<int?>("--replication-factor", "The number of replicas.", "N");
+        var retention = command.AddText("--retention", "The value of retention.ms, such as 7d.", "DURATION");
+        var retentionBytes = command.AddText(
+            "--retention-bytes",
+            "The value of retention.bytes, such as 10Gi.",
+            "SIZE"
+        );
+        var config = ManifestOptions.AddRepeated(
+            command,
+            "--config",
+            "Topic configuration. Milliseconds and bytes can have a unit.",
+            "KEY=VALUE"
+        );
+        var common = new ManifestOptions(command);
         command.SetAction(
             (parsed, cancellationToken) =>
             {
@@ -112,25 +100,21 @@ internal static class CreateCommand
             # Add a user with a client certificate that writes a topic
             gitopskafka create user shop-web --authentication mtls --role producer --topic shop.orders
             """;
-        var name = new Argument<string>("NAME") { Description = "The name of the user in Kafka." };
-        var authentication = new Option<string?>("--authentication")
-        {
-            Description = "The type of credential. Defaults to a type that a listener of the cluster accepts.",
-            HelpName = "scram-sha-512|mtls",
-        }.AcceptOnlyFromAmong("scram-sha-512", "mtls");
-        var role = new RoleOptions();
-        var common = new ManifestOptions();
         var command = new DocumentedCommand(
             "user",
             "Write the manifest of a user, or add a role to it.",
             new(Examples, ExitCodes)
-        )
-        {
-            name,
-            authentication,
-        };
-        role.AddTo(command);
-        common.AddTo(command);
+        );
+        var name = command.AddArgument("NAME", "The name of the user in Kafka.");
+        var authentication = command
+            .AddOption<string?>(
+                "--authentication",
+                "The type of credential. Defaults to a type that a listener of the cluster accepts.",
+                "scram-sha-512|mtls"
+            )
+            .AcceptOnlyFromAmong("scram-sha-512", "mtls");
+        var role = new RoleOptions(command);
+        var common = new ManifestOptions(command);
         command.SetAction(
             (parsed, cancellationToken) =>
             {
@@ -161,19 +145,14 @@ internal static class CreateCommand
             # Let a user run a Kafka Streams application
             gitopskafka create access shop-sums --role streams --group shop.sums --topic shop.in --output-topic shop.out
             """;
-        var name = new Argument<string>("USER") { Description = "The name of a user whose manifest exists." };
-        var role = new RoleOptions();
-        var common = new ManifestOptions();
         var command = new DocumentedCommand(
             "access",
             "Add the ACLs of a role to the manifest of a user.",
             new(Examples, ExitCodes)
-        )
-        {
-            name,
-        };
-        role.AddTo(command);
-        common.AddTo(command);
+        );
+        var name = command.AddArgument("USER", "The name of a user whose manifest exists.");
+        var role = new RoleOptions(command);
+        var common = new ManifestOptions(command);
         command.SetAction(
             (parsed, cancellationToken) =>
             {

@@ -6,55 +6,68 @@ using GitOpsKafka.Cli.Observed;
 namespace GitOpsKafka.Cli.Create;
 
 /// <summary>The flags that all <c>create</c> commands have.</summary>
-internal sealed partial class ManifestOptions
+internal sealed partial class ManifestOptions(Command command)
 {
-    private readonly Option<string?> _namespace = CommonOptions.Namespace(
+    private readonly Option<string?> _namespace = command.AddNamespace(
         "The namespace of the resource. Defaults to the only namespace that the topics and users in the directory have."
     );
 
-    private readonly Option<string?> _cluster = CommonOptions.Text(
+    private readonly Option<string?> _cluster = command.AddText(
         "--cluster",
         "The cluster, with its namespace if that differs. Defaults to the only cluster that the namespace uses. "
             + "For an external cluster that is not found, use ExternalKafkaCluster/NAMESPACE/NAME.",
         "[NAMESPACE/]NAME"
     );
 
-    private readonly Option<string?> _directory = CommonOptions.Text(
+    private readonly Option<string[]> _labels = AddRepeated(
+        command,
+        "--label",
+        "A label of the resource.",
+        "KEY=VALUE"
+    );
+
+    private readonly Option<string[]> _annotations = AddRepeated(
+        command,
+        "--annotation",
+        "An annotation of the resource.",
+        "KEY=VALUE"
+    );
+
+    private readonly Option<string?> _directory = command.AddText(
         "--directory",
         "The directory with your manifests. Defaults to the current directory.",
         "DIR",
         "-C"
     );
-    private readonly Option<string?> _file = CommonOptions.Text(
+
+    private readonly Option<string?> _file = command.AddText(
         "--file",
         "The file to edit or to add the manifest to. Defaults to the file that has the resource, or to a new one.",
         "FILE",
         "-f"
     );
-    private readonly Option<string?> _among = CommonOptions.Text(
+
+    private readonly Option<string?> _among = command.AddText(
         "--among",
         "Validate the files in the context of all manifests in this directory. "
             + "Use it for the platform's repository, which has the cluster.",
         "DIR"
     );
-    private readonly Option<string[]> _labels = Repeated("--label", "A label of the resource.", "KEY=VALUE");
-    private readonly Option<string[]> _annotations = Repeated(
-        "--annotation",
-        "An annotation of the resource.",
-        "KEY=VALUE"
-    );
-    private readonly Option<bool> _offline = CommonOptions.Flag(
+
+    private readonly Option<bool> _offline = command.AddFlag(
         "--offline",
         "Do not query Kubernetes if no manifest has the cluster."
     );
-    private readonly Option<bool> _dryRun = CommonOptions.Flag(
+
+    private readonly Option<bool> _dryRun = command.AddFlag(
         "--dry-run",
         "Print what would change, and change nothing. The output is the new content of the file."
     );
-    private readonly KubernetesOptions _kubernetes = new();
 
-    public static Option<string[]> Repeated(string name, string description, string helpName) =>
-        new(name) { Description = $"{description} Can be repeated.", HelpName = helpName };
+    private readonly KubernetesOptions _kubernetes = new(command);
+
+    public static Option<string[]> AddRepeated(Command command, string name, string description, string helpName) =>
+        command.AddOption<string[]>(name, $"{description} Can be repeated.", helpName);
 
     /// <param name="allowsLists">Whether an argument can have several pairs, as in <c>a=1,b=2</c>.</param>
     /// <exception cref="CommandException">An item has no key.</exception>
@@ -73,26 +86,6 @@ internal sealed partial class ManifestOptions
             pairs[key] = value;
         }
         return pairs;
-    }
-
-    public void AddTo(Command command)
-    {
-        foreach (
-            var option in new Option[]
-            {
-                _namespace,
-                _cluster,
-                _labels,
-                _annotations,
-                _directory,
-                _file,
-                _among,
-                _offline,
-                _dryRun,
-            }
-        )
-            command.Add(option);
-        _kubernetes.AddTo(command);
     }
 
     public CreateRequest Read(ParseResult parsed, CliServices services) =>

@@ -5,40 +5,38 @@ using GitOpsKafka.Platform.Kinds.Topics.Templates;
 namespace GitOpsKafka.Cli.Create;
 
 /// <summary>The flags that describe the role of a user.</summary>
-internal sealed class RoleOptions
+internal sealed class RoleOptions(Command command)
 {
-    private readonly Option<string?> _role = new Option<string?>("--role")
-    {
-        Description = "What the user does. The role streams is for a Kafka Streams application.",
-        HelpName = "producer|consumer|streams",
-    }.AcceptOnlyFromAmong("producer", "consumer", "streams");
+    private readonly Option<string?> _role = command
+        .AddOption<string?>(
+            "--role",
+            "What the user does. The role streams is for a Kafka Streams application.",
+            "producer|consumer|streams"
+        )
+        .AcceptOnlyFromAmong("producer", "consumer", "streams");
 
-    private readonly Option<string[]> _topics = ManifestOptions.Repeated(
+    private readonly Option<string[]> _topics = ManifestOptions.AddRepeated(
+        command,
         "--topic",
         "A topic that a producer writes, or that another role reads. A final * makes it a prefix.",
         "NAME,..."
     );
-    private readonly Option<string?> _group = CommonOptions.Text(
+    private readonly Option<string?> _group = command.AddText(
         "--group",
         "The group of a consumer, or the application.id of a Streams application.",
         "ID"
     );
-    private readonly Option<string[]> _outputs = ManifestOptions.Repeated(
+    private readonly Option<string[]> _outputs = ManifestOptions.AddRepeated(
+        command,
         "--output-topic",
         "A topic that a Streams application writes.",
         "NAME,..."
     );
-    private readonly Option<string?> _transactionalId = CommonOptions.Text(
+    private readonly Option<string?> _transactionalId = command.AddText(
         "--transactional-id",
         "The transactional.id of a producer.",
         "ID"
     );
-
-    public void AddTo(Command command)
-    {
-        foreach (var option in new Option[] { _role, _topics, _group, _outputs, _transactionalId })
-            command.Add(option);
-    }
 
     /// <returns>Null if none of the flags is set.</returns>
     /// <exception cref="CommandException">The flags do not fit the role.</exception>

@@ -43,14 +43,13 @@ internal static class DemoCommand
 
     public static Command Create(CliServices services)
     {
-        var options = new DemoOptions();
         var command = new DocumentedCommand(
             "demo",
             "Run a demo on a simulated cluster, which needs no installation, or on a real one. "
                 + "The demo cleans up when it ends.",
             Help
         );
-        options.AddTo(command);
+        var options = new DemoOptions(command);
         command.SetAction((parsed, cancellationToken) => RunAsync(services, options, parsed, cancellationToken));
         return command;
     }

@@ -7,56 +7,50 @@ using GitOpsKafka.Standalone.Demo.Serving;
 namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>The options of <c>demo</c>.</summary>
-internal sealed class DemoOptions
+internal sealed class DemoOptions(Command command)
 {
     public Option<bool> Serve { get; } =
-        CommonOptions.Flag(
+        command.AddFlag(
             "--serve",
             "Run a simulated platform and its web console until Ctrl+C, instead of the steps. "
                 + "With --cluster, run the steps and then keep the brokers running."
         );
 
     public Option<int?> Port { get; } =
-        new("--port")
-        {
-            Description =
-                "With --serve, the port of the console on 127.0.0.1. 0 selects a free port. "
+        command.AddOption<int?>(
+            "--port",
+            "With --serve, the port of the console on 127.0.0.1. 0 selects a free port. "
                 + $"Defaults to {DemoConsole.DefaultPort} if it is free.",
-            HelpName = "PORT",
-        };
+            "PORT"
+        );
 
     public Option<bool> Cluster { get; } =
-        CommonOptions.Flag(
+        command.AddFlag(
             "--cluster",
             "Run real brokers on the cluster of the kubeconfig. The demo connects to them through forwarded ports."
         );
 
     public Option<string> Namespace { get; } =
-        new("--namespace", "-n")
-        {
-            Description = "With --cluster, the namespace to create. It is deleted when the demo ends.",
-            HelpName = "NAMESPACE",
-            DefaultValueFactory = _ => "gitopskafka-demo",
-        };
+        command
+            .AddOption<string>(
+                "--namespace",
+                "With --cluster, the namespace to create. It is deleted when the demo ends.",
+                "NAMESPACE",
+                "-n"
+            )
+            .WithDefault("gitopskafka-demo");
 
     public Option<string?> Kubeconfig { get; } =
-        CommonOptions.Text(
+        command.AddText(
             "--kubeconfig",
             "With --cluster, the path to the kubeconfig file. Defaults to $KUBECONFIG, then ~/.kube/config.",
             "FILE"
         );
 
     public Option<string?> Context { get; } =
-        CommonOptions.Text("--context", "With --cluster, the name of the kubeconfig context to use.", "NAME");
+        command.AddText("--context", "With --cluster, the name of the kubeconfig context to use.", "NAME");
 
-    public TrialOptions Trial { get; } = new();
-
-    public void AddTo(Command command)
-    {
-        foreach (var option in new Option[] { Serve, Port, Cluster, Namespace, Kubeconfig, Context })
-            command.Add(option);
-        Trial.AddTo(command);
-    }
+    public TrialOptions Trial { get; } = new(command);
 
     /// <returns>Null if the user did not choose a port.</returns>
     /// <exception cref="CommandException">The port is invalid, or the demo has no console.</exception>

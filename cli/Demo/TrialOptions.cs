@@ -5,7 +5,7 @@ using GitOpsKafka.Standalone.Demo.Trial;
 namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>The options of <c>demo</c> that select the user's repository. They match those of the reconciler.</summary>
-internal sealed class TrialOptions
+internal sealed class TrialOptions(Command command)
 {
     private static readonly Switch[] Flags =
     [
@@ -27,15 +27,8 @@ internal sealed class TrialOptions
         SharedSwitches.KnownHostsFile,
     ];
 
-    private readonly Option<string?>[] _options = [.. Flags.Select(flag => CommonOptions.Text(flag))];
-    private readonly HelmFlags _helm = new("the repository root");
-
-    public void AddTo(Command command)
-    {
-        foreach (var option in _options)
-            command.Add(option);
-        _helm.AddTo(command);
-    }
+    private readonly Option<string?>[] _options = [.. Flags.Select(flag => command.AddText(flag))];
+    private readonly HelmFlags _helm = new(command, "the repository root");
 
     /// <param name="isAllowed">Whether the other options select the served simulation.</param>
     /// <returns>Null if the user passed no repository.</returns>

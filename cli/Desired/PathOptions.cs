@@ -7,36 +7,23 @@ namespace GitOpsKafka.Cli.Desired;
 /// <summary>
 /// The input of <c>validate</c> and <c>plan</c>: paths as arguments, or with <c>-f</c> and <c>-k</c> as in kubectl.
 /// </summary>
-internal sealed class PathOptions
+internal sealed class PathOptions(Command command)
 {
-    private readonly Argument<string[]> _paths = new("PATH")
-    {
-        Description = "The files and directories to read, or - for standard input. Defaults to the current directory.",
-        Arity = ArgumentArity.ZeroOrMore,
-    };
+    private readonly Argument<string[]> _paths = AddPaths(command);
 
-    private readonly Option<string[]> _files = new("--file", "-f")
-    {
-        Description = "A file or directory to read, or - for standard input. The same as PATH. Can be repeated.",
-        HelpName = "PATH",
-    };
+    private readonly Option<string[]> _files = command.AddOption<string[]>(
+        "--file",
+        "A file or directory to read, or - for standard input. The same as PATH. Can be repeated.",
+        "PATH",
+        "-f"
+    );
 
-    private readonly Option<string[]> _kustomizations = new("--kustomize", "-k")
-    {
-        Description = "A directory with a kustomization to render. Can be repeated.",
-        HelpName = "DIR",
-    };
-
-    // Directories are always read recursively, so the flag of kubectl changes nothing.
-    private readonly Option<bool> _recursive = new("--recursive", "-R") { Hidden = true };
-
-    public void AddTo(Command command)
-    {
-        command.Add(_paths);
-        command.Add(_files);
-        command.Add(_kustomizations);
-        command.Add(_recursive);
-    }
+    private readonly Option<string[]> _kustomizations = command.AddOption<string[]>(
+        "--kustomize",
+        "A directory with a kustomization to render. Can be repeated.",
+        "DIR",
+        "-k"
+    );
 
     /// <returns>At least one path.</returns>
     /// <param name="revision">Null for the working tree, in which the directories of <c>-k</c> are checked.</param>
@@ -54,5 +41,15 @@ internal sealed class PathOptions
 
         string[] paths = [.. parsed.GetValue(_paths) ?? [], .. parsed.GetValue(_files) ?? [], .. kustomizations];
         return paths.Length > 0 ? paths : ["."];
+    }
+
+    private static Argument<string[]> AddPaths(Command command)
+    {
+        // Directories are always read recursively, so the flag of kubectl changes nothing.
+        command.Add(new Option<bool>("--recursive", "-R") { Hidden = true });
+        return command.AddArgumentList(
+            "PATH",
+            "The files and directories to read, or - for standard input. Defaults to the current directory."
+        );
     }
 }

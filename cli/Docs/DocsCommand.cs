@@ -27,14 +27,12 @@ internal static class DocsCommand
 
     public static Command Create(CliServices services)
     {
-        var page = new Argument<string?>("PAGE")
-        {
-            Description = "The path or name of a page. To print one section, append # and its anchor.",
-            HelpName = "PAGE",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
+        var command = new DocumentedCommand("docs", "Print a page or a section of the manual.", Help);
+        var page = command.AddOptionalArgument(
+            "PAGE",
+            "The path or name of a page. To print one section, append # and its anchor."
+        );
         page.CompletionSources.Add(_ => EmbeddedManual.Pages.AsEnumerable());
-        var command = new DocumentedCommand("docs", "Print a page or a section of the manual.", Help) { page };
         command.SetAction(parsed => Run(services, parsed.GetValue(page) ?? "README.md"));
         return command;
     }

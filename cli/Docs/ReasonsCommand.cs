@@ -25,23 +25,14 @@ internal static class ReasonsCommand
 
     public static Command Create(CliServices services)
     {
-        var name = new Argument<string?>("NAME")
-        {
-            Description = "The reason of a condition or an event, such as NameTaken.",
-            HelpName = "NAME",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        name.CompletionSources.Add(_ => Names());
-        var output = CommonOptions.Output("table", "json", "yaml");
         var command = new DocumentedCommand(
             "reasons",
             "List the status and event reasons, or explain one reason.",
             Help
-        )
-        {
-            name,
-            output,
-        };
+        );
+        var name = command.AddOptionalArgument("NAME", "The reason of a condition or an event, such as NameTaken.");
+        name.CompletionSources.Add(_ => Names());
+        var output = command.AddOutput("table", "json", "yaml");
         command.SetAction(parsed => Run(services, parsed.GetValue(name), parsed.GetRequiredValue(output)));
         return command;
     }

@@ -6,15 +6,13 @@ namespace GitOpsKafka.Cli.Import;
 
 /// <summary>
 /// One value of <c>import --from</c>. A source only reads and converts. <see cref="ImportCommand"/> validates the
-/// manifests, writes the files and prints the report.
+/// manifests, writes the files and prints the report. The command rejects the options that a source adds if another
+/// source is selected.
 /// </summary>
 internal interface IImportSource
 {
     /// <summary>The value of <c>--from</c>.</summary>
     string Name { get; }
-
-    /// <summary>Adds the options of this source. The command rejects them if another source is selected.</summary>
-    void AddTo(Command command);
 
     /// <param name="namespace">The valid value of <c>--namespace</c>, or null if it is not set.</param>
     /// <exception cref="CommandException">An option is invalid, or the input cannot be read.</exception>

@@ -7,7 +7,7 @@ using GitOpsKafka.Import.Writing;
 namespace GitOpsKafka.Cli.Import;
 
 /// <summary><c>gitopskafka import</c> writes manifests for something that already exists.</summary>
-internal sealed class ImportCommand
+internal sealed class ImportCommand(Command command, CliServices services)
 {
     private static readonly HelpSections Help = new(
         """
@@ -24,75 +24,54 @@ internal sealed class ImportCommand
         """
     );
 
-    private readonly Argument<string> _directory = new("DIRECTORY")
-    {
-        Description = "The directory for the manifests. It is created if it does not exist.",
-    };
+    private readonly Argument<string> _directory = command.AddArgument(
+        "DIRECTORY",
+        "The directory for the manifests. It is created if it does not exist."
+    );
 
-    private readonly Option<string> _from = new("--from") { Description = "What to import." };
+    private readonly Option<string> _from = command.AddChoice("--from", "What to import.", "kafka", "strimzi");
 
-    private readonly Option<string?> _namespace = CommonOptions.Namespace("The namespace of the resources.");
+    private readonly Option<string?> _namespace = command.AddNamespace("The namespace of the resources.");
 
-    private readonly Option<bool> _overwrite = CommonOptions.Flag(
+    private readonly Option<bool> _overwrite = command.AddFlag(
         "--overwrite",
         "Replace existing files that have other content. By default, they are kept and listed."
     );
 
-    private readonly Option<bool> _dryRun = CommonOptions.Flag(
+    private readonly Option<bool> _dryRun = command.AddFlag(
         "--dry-run",
         "Print what would change, and change nothing."
     );
-    private readonly Option<string> _output = CommonOptions.Output("text", "json", "yaml");
+    private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
     private readonly Dictionary<Option, IImportSource> _owners = [];
-    private readonly CliServices _services;
 
-    /// <summary>The values of <c>--from</c>. The first is the default.</summary>
-    private readonly IImportSource[] _sources;
-
-    private ImportCommand(CliServices services)
+    public static Command Create(CliServices services)
     {
-        _services = services;
-        _sources = [new KafkaSource(services), new StrimziSource(services)];
-    }
-
-    public static Command Create(CliServices services) => new ImportCommand(services).Build();
-
-    private DocumentedCommand Build()
-    {
-        string[] names = [.. _sources.Select(source => source.Name)];
-        _from.HelpName = string.Join('|', names);
-        _from.DefaultValueFactory = _ => names.FirstOrDefault("kafka");
-        _from.AcceptOnlyFromAmong(names);
         var command = new DocumentedCommand(
             "import",
             "Write manifests for an existing Kafka cluster. The command changes nothing in the cluster.",
             Help
-        )
-        {
-            _directory,
-            _from,
-            _namespace,
-            _overwrite,
-            _dryRun,
-            _output,
-        };
-        foreach (var source in _sources)
-        {
-            var count = command.Options.Count;
-            source.AddTo(command);
-            foreach (var option in command.Options.Skip(count))
-                _owners[option] = source;
-        }
-
-        command.SetAction(RunAsync);
+        );
+        var import = new ImportCommand(command, services);
+        import.AddSource(() => new KafkaSource(command, services));
+        import.AddSource(() => new StrimziSource(command, services));
+        command.SetAction(import.RunAsync);
         return command;
+    }
+
+    private void AddSource(Func<IImportSource> create)
+    {
+        var count = command.Options.Count;
+        var source = create();
+        foreach (var option in command.Options.Skip(count))
+            _owners[option] = source;
     }
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         var source = SelectSource(parsed);
         var directory = parsed.GetRequiredValue(_directory);
-        if (directory is "" or "-" || File.Exists(_services.FullPath(directory)))
+        if (directory is "" or "-" || File.Exists(services.FullPath(directory)))
             throw new CommandException($"\"{directory}\" is not a directory; pass the directory for the manifests");
         var @namespace = parsed.GetValue(_namespace);
         if (@namespace is not null && !ResourceNames.IsValidLabel(@namespace))
@@ -103,7 +82,7 @@ internal sealed class ImportCommand
         var result = await source.ReadAsync(parsed, @namespace, cancellationToken);
         var namespaces = result.Manifests.Select(manifest => manifest.Namespace).Distinct(StringComparer.Ordinal);
         var onlyNamespace = namespaces.ToList() is [var only] ? only : null;
-        var existing = ExistingManifests.Read(_services.FullPath(directory), onlyNamespace);
+        var existing = ExistingManifests.Read(services.FullPath(directory), onlyNamespace);
         existing.MergeInto(result);
         if (StreamsTopics.Describe(result.Manifests) is { } note)
             result.Notes.Add(note);
@@ -111,20 +90,20 @@ internal sealed class ImportCommand
         if (parsed.GetValue(_overwrite))
             existing.CheckCanOverwrite(files.Select(file => file.Path));
         var isDryRun = parsed.GetValue(_dryRun);
-        var output = new OutputDirectory(_services.FullPath(directory), parsed.GetValue(_overwrite), isDryRun);
+        var output = new OutputDirectory(services.FullPath(directory), parsed.GetValue(_overwrite), isDryRun);
         var report = ImportDocument.Of(result, files, await output.WriteAsync(files, cancellationToken), isDryRun);
 
         var format = parsed.GetRequiredValue(_output);
         if (format == "text")
-            _services.Console.Write(ImportLines.Of(report, directory));
+            services.Console.Write(ImportLines.Of(report, directory));
         else
-            _services.Console.WriteData(DocumentSerializer.Serialize(format, report));
+            services.Console.WriteData(DocumentSerializer.Serialize(format, report));
         return report.Complete ? ExitCode.Success : ExitCode.Findings;
     }
 
     private IImportSource SelectSource(ParseResult parsed)
     {
-        var selected = _sources.Single(source => source.Name == parsed.GetRequiredValue(_from));
+        var selected = _owners.Values.First(source => source.Name == parsed.GetRequiredValue(_from));
         foreach (var (option, owner) in _owners)
         {
             if (owner != selected && parsed.GetResult(option) is { Implicit: false })

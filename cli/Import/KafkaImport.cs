@@ -13,9 +13,9 @@ using GitOpsKafka.Platform.Servers;
 namespace GitOpsKafka.Cli.Import;
 
 /// <summary>Imports the cluster, its topics and its users. It sends Kafka only describe requests.</summary>
-internal sealed class KafkaImport(CliServices services)
+internal sealed class KafkaImport(Command command, CliServices services)
 {
-    private readonly Option<string?> _bootstrap = CommonOptions.Text(
+    private readonly Option<string?> _bootstrap = command.AddText(
         "--bootstrap-servers",
         "The bootstrap servers of a Kafka cluster. Pass those of the cluster to import. Defaults to bootstrap.servers "
             + "in --kafka-config.",
@@ -23,35 +23,26 @@ internal sealed class KafkaImport(CliServices services)
         "--bootstrap-server"
     );
 
-    private readonly Option<string?> _config = CreateConfigOption();
+    private readonly Option<string?> _config = AddConfigOption(command);
 
-    private readonly Option<string?> _serverName = CommonOptions.Text(
+    private readonly Option<string?> _serverName = command.AddText(
         "--tls-server-name",
         "The name that the certificate of every broker must have, if it lacks the broker's own address.",
         "NAME"
     );
 
-    private readonly Option<string?> _provider = CommonOptions
-        .Text(
+    private readonly Option<string?> _provider = command
+        .AddText(
             "--provider",
             "The service that runs the cluster. By default, it is derived from the brokers' domain.",
             "PROVIDER"
         )
         .AcceptOnlyFromAmong(Enum.GetNames<KafkaProvider>());
 
-    private readonly Option<bool> _includeInternal = CommonOptions.Flag(
+    private readonly Option<bool> _includeInternal = command.AddFlag(
         "--include-internal",
         "Also import the internal topics of vendors, schema registries, Kafka Connect and MirrorMaker."
     );
-
-    public void AddTo(Command command)
-    {
-        command.Add(_bootstrap);
-        command.Add(_config);
-        command.Add(_serverName);
-        command.Add(_provider);
-        command.Add(_includeInternal);
-    }
 
     public bool IsRequested(ParseResult parsed) =>
         (parsed.GetValue(_bootstrap) ?? parsed.GetValue(_config)) is not null;
@@ -93,9 +84,9 @@ internal sealed class KafkaImport(CliServices services)
     }
 
     /// <summary>Adds the name that the option has in Kafka's tools.</summary>
-    private static Option<string?> CreateConfigOption()
+    private static Option<string?> AddConfigOption(Command command)
     {
-        var option = KafkaProperties.CreateOption();
+        var option = KafkaProperties.AddOption(command);
         option.Aliases.Add("--command-config");
         return option;
     }

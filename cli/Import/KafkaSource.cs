@@ -7,63 +7,50 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Cli.Import;
 
 /// <summary><c>import --from kafka</c> describes live servers with manifests whose plan is empty.</summary>
-internal sealed class KafkaSource(CliServices services) : IImportSource
+internal sealed class KafkaSource(Command command, CliServices services) : IImportSource
 {
     private const string DefaultNamespace = "kafka";
     private const string DefaultName = "external";
     private const string DefaultTimeout = "1m";
 
-    private readonly KafkaImport _kafka = new(services);
-    private readonly ServiceOptions _registry = new("registry", "the schema registry", services);
-    private readonly ServiceOptions _connect = new("connect", "the Connect cluster", services);
+    private readonly KafkaImport _kafka = new(command, services);
+    private readonly ServiceOptions _registry = new(command, "registry", "the schema registry", services);
+    private readonly ServiceOptions _connect = new(command, "connect", "the Connect cluster", services);
 
-    private readonly Option<string?> _name = CommonOptions.Text(
+    private readonly Option<string?> _name = command.AddText(
         "--name",
         $"The name of the resources for the imported servers. Defaults to {DefaultName}.",
         "NAME"
     );
 
-    private readonly Option<string?> _mode = CommonOptions
-        .Text(
+    private readonly Option<string?> _mode = command
+        .AddText(
             "--mode",
             "The mode of the imported servers. Defaults to Observe, which writes nothing.",
             "Observe|Manage"
         )
         .AcceptOnlyFromAmong(Enum.GetNames<ManagementMode>());
 
-    private readonly Option<string[]> _includes = new("--include")
-    {
-        Description =
-            "Import only the objects whose name matches this glob. The prefix topic/, user/, subject/ or connector/ "
+    private readonly Option<string[]> _includes = command.AddOption<string[]>(
+        "--include",
+        "Import only the objects whose name matches this glob. The prefix topic/, user/, subject/ or connector/ "
             + "limits it to one type. Can be repeated.",
-        HelpName = "PATTERN",
-    };
+        "PATTERN"
+    );
 
-    private readonly Option<string[]> _excludes = new("--exclude")
-    {
-        Description = "Skip the objects that match, even if they match --include. Can be repeated.",
-        HelpName = "PATTERN",
-    };
+    private readonly Option<string[]> _excludes = command.AddOption<string[]>(
+        "--exclude",
+        "Skip the objects that match, even if they match --include. Can be repeated.",
+        "PATTERN"
+    );
 
-    private readonly Option<string?> _timeout = CommonOptions.Text(
+    private readonly Option<string?> _timeout = command.AddText(
         "--timeout",
         $"The maximum time to wait. It applies to each request to an imported server. Defaults to {DefaultTimeout}.",
         "DURATION"
     );
 
     public string Name => "kafka";
-
-    public void AddTo(Command command)
-    {
-        _kafka.AddTo(command);
-        _registry.AddTo(command);
-        _connect.AddTo(command);
-        command.Add(_name);
-        command.Add(_mode);
-        command.Add(_includes);
-        command.Add(_excludes);
-        command.Add(_timeout);
-    }
 
     public async Task<ImportResult> ReadAsync(
         ParseResult parsed,

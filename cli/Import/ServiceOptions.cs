@@ -12,39 +12,31 @@ namespace GitOpsKafka.Cli.Import;
 /// </summary>
 /// <param name="prefix">The first word of each option, such as <c>registry</c>.</param>
 /// <param name="server">What the server is called, such as "the schema registry".</param>
-internal sealed class ServiceOptions(string prefix, string server, CliServices services)
+internal sealed class ServiceOptions(Command command, string prefix, string server, CliServices services)
 {
-    private readonly Option<string?> _url = CommonOptions.Text(
+    private readonly Option<string?> _url = command.AddText(
         $"--{prefix}-url",
         $"The URL of {server} to import from. To authenticate, set {VariableOf(prefix, "USERNAME")} and "
             + $"{VariableOf(prefix, "PASSWORD")}, or {VariableOf(prefix, "TOKEN")}.",
         "URL"
     );
 
-    private readonly Option<string?> _ca = CommonOptions.Text(
+    private readonly Option<string?> _ca = command.AddText(
         $"--{prefix}-ca-file",
         $"A PEM file with the CA certificates of {server}. Defaults to the system's CAs.",
         "FILE"
     );
 
-    private readonly Option<string?> _certificate = CommonOptions.Text(
+    private readonly Option<string?> _certificate = command.AddText(
         $"--{prefix}-cert-file",
         $"A PEM file with the client certificate for {server} and its unencrypted key.",
         "FILE"
     );
 
-    private readonly Option<bool> _allowCleartext = CommonOptions.Flag(
+    private readonly Option<bool> _allowCleartext = command.AddFlag(
         $"--{prefix}-allow-cleartext",
         $"Send the credentials of {server} although its URL uses HTTP."
     );
-
-    public void AddTo(Command command)
-    {
-        command.Add(_url);
-        command.Add(_ca);
-        command.Add(_certificate);
-        command.Add(_allowCleartext);
-    }
 
     /// <returns>Null if the server is not imported.</returns>
     /// <exception cref="CommandException">An option, a variable or a file is invalid.</exception>

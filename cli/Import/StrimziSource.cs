@@ -10,61 +10,48 @@ using GitOpsKafka.Import.Strimzi.Input;
 namespace GitOpsKafka.Cli.Import;
 
 /// <summary><c>import --from strimzi</c> converts Strimzi's resources from files or a Kubernetes cluster.</summary>
-internal sealed partial class StrimziSource(CliServices services) : IImportSource
+internal sealed partial class StrimziSource(Command command, CliServices services) : IImportSource
 {
     private const string NewTarget = "new";
     private const string ExternalTarget = "external";
 
-    private readonly Option<string[]> _files = new("--file", "-f")
-    {
-        Description =
-            "With --from strimzi: a file or directory to convert, or - for standard input. Can be repeated. If "
+    private readonly Option<string[]> _files = command.AddOption<string[]>(
+        "--file",
+        "With --from strimzi: a file or directory to convert, or - for standard input. Can be repeated. If "
             + "omitted, the resources are read from the Kubernetes cluster.",
-        HelpName = "PATH",
-    };
+        "PATH",
+        "-f"
+    );
 
-    private readonly Option<string> _target = new Option<string>("--target")
-    {
-        Description =
-            "With --from strimzi: new describes new clusters to migrate to, and external references the clusters that "
+    private readonly Option<string> _target = command.AddChoice(
+        "--target",
+        "With --from strimzi: new describes new clusters to migrate to, and external references the clusters that "
             + "Strimzi continues to run.",
-        HelpName = $"{NewTarget}|{ExternalTarget}",
-        DefaultValueFactory = _ => NewTarget,
-    }.AcceptOnlyFromAmong(NewTarget, ExternalTarget);
+        NewTarget,
+        ExternalTarget
+    );
 
-    private readonly Option<string> _nameSuffix = new("--name-suffix")
-    {
-        Description =
+    private readonly Option<string> _nameSuffix = command
+        .AddOption<string>(
+            "--name-suffix",
             "With --target new: the suffix for the names and hosts of the new clusters, so that they can run next to "
-            + "Strimzi's. Set it to \"\" only for another Kubernetes cluster.",
-        HelpName = "SUFFIX",
-        DefaultValueFactory = _ => "-new",
-    };
+                + "Strimzi's. Set it to \"\" only for another Kubernetes cluster.",
+            "SUFFIX"
+        )
+        .WithDefault("-new");
 
-    private readonly Option<string> _pluginImage = new("--plugin-image")
-    {
-        Description =
-            "With --target new: an image with Strimzi's OAuth libraries in /plugins/strimzi-oauth, and its metrics "
+    private readonly Option<string> _pluginImage = command.AddOption<string>(
+        "--plugin-image",
+        "With --target new: an image with Strimzi's OAuth libraries in /plugins/strimzi-oauth, and its metrics "
             + "reporter in /plugins/strimzi-metrics. The settings that need them are then kept.",
-        HelpName = "IMAGE",
-    };
+        "IMAGE"
+    );
 
-    private readonly Option<bool> _allNamespaces = CommonOptions.AllNamespaces();
-    private readonly HelmFlags _helm = new();
-    private readonly KubernetesOptions _kubernetes = new();
+    private readonly Option<bool> _allNamespaces = command.AddAllNamespaces();
+    private readonly HelmFlags _helm = new(command);
+    private readonly KubernetesOptions _kubernetes = new(command);
 
     public string Name => "strimzi";
-
-    public void AddTo(Command command)
-    {
-        command.Add(_files);
-        command.Add(_target);
-        command.Add(_nameSuffix);
-        command.Add(_pluginImage);
-        command.Add(_allNamespaces);
-        _helm.AddTo(command);
-        _kubernetes.AddTo(command);
-    }
 
     public async Task<ImportResult> ReadAsync(
         ParseResult parsed,
@@ -139,7 +126,7 @@ internal sealed partial class StrimziSource(CliServices services) : IImportSourc
     {
         if (_helm.Read(parsed).IsSet)
             throw new CommandException("the Helm options can be used only with --file");
-        using var kubernetes = services.Kubernetes(_kubernetes.Read(parsed, services));
+        using var kubernetes = _kubernetes.Connect(parsed, services);
         var scope = parsed.GetValue(_allNamespaces) ? null : @namespace ?? kubernetes.Namespace;
         var resources = await new StrimziServerReader(kubernetes.Api).ReadAsync(scope, cancellationToken);
         if (resources.Count > 0)

@@ -25,37 +25,28 @@ internal static partial class InitCommand
 
     public static Command Create(CliServices services)
     {
-        var directory = new Argument<string>("DIRECTORY")
-        {
-            Description = "The root directory of the repository. It is created if it does not exist.",
-            DefaultValueFactory = _ => ".",
-        };
-        var ci = new Option<string>("--ci")
-        {
-            Description = "The CI system that runs validate and plan.",
-            HelpName = string.Join('|', StarterRepository.CiSystems),
-            DefaultValueFactory = _ => StarterRepository.CiSystems[0],
-        };
-        ci.AcceptOnlyFromAmong([.. StarterRepository.CiSystems]);
-        var namespaceOption = CommonOptions.Namespace("The namespace of the resources. Defaults to streaming.");
-        var source = CommonOptions.Text(
-            "--source",
-            "The name of the source. The CI workflow passes it to plan. Defaults to platform.",
-            "NAME"
-        );
-        var output = CommonOptions.Output("text", "json", "yaml");
         var command = new DocumentedCommand(
             "init",
             "Write a starter repository with a cluster, a topic, a user and a CI workflow. Existing files are kept.",
             Help
-        )
-        {
-            directory,
-            ci,
-            namespaceOption,
-            source,
-            output,
-        };
+        );
+        var directory = command.AddArgument(
+            "DIRECTORY",
+            "The root directory of the repository. It is created if it does not exist."
+        );
+        directory.DefaultValueFactory = _ => ".";
+        var ci = command.AddChoice(
+            "--ci",
+            "The CI system that runs validate and plan.",
+            [.. StarterRepository.CiSystems]
+        );
+        var namespaceOption = command.AddNamespace("The namespace of the resources. Defaults to streaming.");
+        var source = command.AddText(
+            "--source",
+            "The name of the source. The CI workflow passes it to plan. Defaults to platform.",
+            "NAME"
+        );
+        var output = command.AddOutput("text", "json", "yaml");
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

@@ -23,16 +23,14 @@ internal static class BootstrapCommand
 
     public static Command Create(CliServices services)
     {
-        var sourceOptions = new SourceOptions();
-        var installOptions = new InstallOptions();
         var command = new DocumentedCommand(
             "bootstrap",
             "Install or upgrade GitOpsKafka, and wait until it has applied a repository. "
                 + "Omitted flags keep their installed values.",
             Help
         );
-        sourceOptions.AddTo(command);
-        installOptions.AddTo(command);
+        var sourceOptions = new SourceOptions(command);
+        var installOptions = new InstallOptions(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

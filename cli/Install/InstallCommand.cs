@@ -35,17 +35,13 @@ internal static class InstallCommand
 
     public static Command Create(CliServices services)
     {
-        var export = CommonOptions.Flag("--export", "Print the manifests without connecting to a cluster.");
-        var options = new InstallOptions();
         var command = new DocumentedCommand(
             "install",
             "Install or upgrade GitOpsKafka without adding a repository. Omitted flags keep their installed values.",
             Help
-        )
-        {
-            export,
-        };
-        options.AddTo(command);
+        );
+        var export = command.AddFlag("--export", "Print the manifests without connecting to a cluster.");
+        var options = new InstallOptions(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

@@ -13,67 +13,49 @@ using GitOpsKafka.Worker;
 namespace GitOpsKafka.Cli.Install;
 
 /// <summary>The flags that <c>install</c> and <c>bootstrap</c> share.</summary>
-internal sealed partial class InstallOptions
+internal sealed partial class InstallOptions(Command command)
 {
     private const string KafkaPrefix = "Bus__Kafka__";
 
     /// <summary>The directory at which the pods mount <see cref="InstallSecrets.EventTopic"/>.</summary>
     private const string MountPath = "/etc/gitopskafka/bus";
 
-    private readonly Option<string?> _image = CommonOptions.Text(
+    private readonly Option<string?> _image = command.AddText(
         "--image",
         "The container image of GitOpsKafka. Defaults to gitopskafka. Without a tag, the version of the CLI is used.",
         "IMAGE"
     );
-    private readonly Option<string?> _pullSecret = CommonOptions.Text(
+    private readonly Option<string?> _pullSecret = command.AddText(
         "--image-pull-secret",
         "The name of an existing image pull Secret in the namespace.",
         "NAME"
     );
-    private readonly Option<string?> _bootstrapServers = CommonOptions.Text(
+    private readonly Option<string?> _bootstrapServers = command.AddText(
         SharedSwitches.BootstrapServers.WithNote("By default, GitOpsKafka provisions its own cluster.")
     );
-    private readonly Option<string?> _topic = CommonOptions.Text(SharedSwitches.Topic);
-    private readonly Option<string?> _kafkaConfig = CommonOptions.Text(
+    private readonly Option<string?> _topic = command.AddText(SharedSwitches.Topic);
+    private readonly Option<string?> _kafkaConfig = command.AddText(
         "--kafka-config",
         "Path to the properties file of a librdkafka or Java client, with properties such as security.protocol and sasl.*. "
             + "The properties and the files that they name are stored in a Secret.",
         "FILE"
     );
-    private readonly Option<string[]> _set = new("--set")
-    {
-        Description = "Set a configuration key of all processes. Repeatable. An empty value removes the key.",
-        HelpName = "KEY=VALUE",
-    };
-    private readonly Option<bool> _arbitraryUserId = CommonOptions.Flag(
+    private readonly Option<string[]> _set = command.AddOption<string[]>(
+        "--set",
+        "Set a configuration key of all processes. Repeatable. An empty value removes the key.",
+        "KEY=VALUE"
+    );
+    private readonly Option<bool> _arbitraryUserId = command.AddFlag(
         "--arbitrary-user-id",
         "Omit the user and group IDs of all pods, so that the platform can assign them. This is the default for a new "
             + "installation on OpenShift. To use fixed IDs, pass --arbitrary-user-id=false."
     );
-    private readonly Option<bool> _allowDowngrade = CommonOptions.Flag(
+    private readonly Option<bool> _allowDowngrade = command.AddFlag(
         "--allow-downgrade",
         "Replace a newer version. The API server drops the fields that the older CRDs do not have."
     );
 
-    public TargetOptions Target { get; } = new(hasTimeout: true);
-
-    public void AddTo(Command command)
-    {
-        Option[] options =
-        [
-            _image,
-            _pullSecret,
-            _bootstrapServers,
-            _topic,
-            _kafkaConfig,
-            _set,
-            _arbitraryUserId,
-            _allowDowngrade,
-        ];
-        foreach (var option in options)
-            command.Add(option);
-        Target.AddTo(command);
-    }
+    public TargetOptions Target { get; } = new(command, hasTimeout: true);
 
     /// <summary>Reads the flags and the files that they name.</summary>
     /// <exception cref="CommandException">A flag or a file is invalid.</exception>

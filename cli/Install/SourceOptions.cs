@@ -12,67 +12,47 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Cli.Install;
 
 /// <summary>The flags of <c>bootstrap</c> that describe the repository and its credentials.</summary>
-internal sealed partial class SourceOptions
+internal sealed partial class SourceOptions(Command command)
 {
     private const string DefaultName = "platform";
     private const string TokenVariable = "GITOPSKAFKA_GIT_TOKEN";
     private const string SshKeyVariable = "GITOPSKAFKA_GIT_SSH_KEY";
     private const string KnownHostsVariable = "GITOPSKAFKA_GIT_KNOWN_HOSTS";
 
-    private readonly Option<string> _url = new("--repo", "--repository")
-    {
-        Description = "The HTTPS or SSH clone URL of the repository, without a password or token. Required.",
-        HelpName = "URL",
-        Required = true,
-    };
-    private readonly Option<string?> _branch = CommonOptions.Text(SharedSwitches.Branch);
-    private readonly Option<string?> _tag = CommonOptions.Text(SharedSwitches.Tag);
-    private readonly Option<string?> _semver = CommonOptions.Text(SharedSwitches.Semver);
-    private readonly Option<string?> _commit = CommonOptions.Text(SharedSwitches.Commit);
-    private readonly Option<string?> _path = CommonOptions.Text(SharedSwitches.Path);
-    private readonly Option<string?> _defaultNamespace = CommonOptions.Text(SharedSwitches.DefaultNamespace);
-    private readonly Option<string?> _name = CommonOptions.Text(
+    private readonly Option<string> _url = command.Declare(
+        new Option<string>("--repo", "--repository")
+        {
+            Description = "The HTTPS or SSH clone URL of the repository, without a password or token. Required.",
+            HelpName = "URL",
+            Required = true,
+        }
+    );
+    private readonly Option<string?> _branch = command.AddText(SharedSwitches.Branch);
+    private readonly Option<string?> _tag = command.AddText(SharedSwitches.Tag);
+    private readonly Option<string?> _semver = command.AddText(SharedSwitches.Semver);
+    private readonly Option<string?> _commit = command.AddText(SharedSwitches.Commit);
+    private readonly Option<string?> _path = command.AddText(SharedSwitches.Path);
+    private readonly Option<string?> _defaultNamespace = command.AddText(SharedSwitches.DefaultNamespace);
+    private readonly Option<string?> _name = command.AddText(
         SharedSwitches.Source.WithNote(
             $"It is the name of the GitSource. Defaults to the name from an earlier run, or to {DefaultName}."
         )
     );
-    private readonly Option<string?> _tokenFile = CommonOptions.Text(
+    private readonly Option<string?> _tokenFile = command.AddText(
         SharedSwitches.TokenFile.WithNote($"Defaults to the token in ${TokenVariable}.")
     );
-    private readonly Option<string?> _username = CommonOptions.Text(
+    private readonly Option<string?> _username = command.AddText(
         "--username",
         "The user name for the token, if the Git server requires one.",
         "NAME"
     );
-    private readonly Option<string?> _sshKeyFile = CommonOptions.Text(
+    private readonly Option<string?> _sshKeyFile = command.AddText(
         SharedSwitches.SshKeyFile.WithNote($"Defaults to the key in ${SshKeyVariable}.")
     );
-    private readonly Option<string?> _knownHostsFile = CommonOptions.Text(
+    private readonly Option<string?> _knownHostsFile = command.AddText(
         SharedSwitches.KnownHostsFile.WithNote($"Defaults to the keys in ${KnownHostsVariable}.")
     );
-    private readonly Option<string?> _caFile = CommonOptions.Text(SharedSwitches.CaFile);
-
-    public void AddTo(Command command)
-    {
-        Option[] options =
-        [
-            _url,
-            _branch,
-            _tag,
-            _semver,
-            _commit,
-            _path,
-            _defaultNamespace,
-            _name,
-            _tokenFile,
-            _username,
-            _sshKeyFile,
-            _knownHostsFile,
-            _caFile,
-        ];
-        foreach (var option in options)
-            command.Add(option);
-    }
+    private readonly Option<string?> _caFile = command.AddText(SharedSwitches.CaFile);
 
     /// <summary>Reads the flags, and the files and environment variables that hold the credentials.</summary>
     /// <exception cref="CommandException">A flag or a file is invalid.</exception>

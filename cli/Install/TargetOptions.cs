@@ -8,27 +8,19 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Cli.Install;
 
 /// <summary>The flags that select an installation, and that limit how long a command waits for it.</summary>
-internal sealed partial class TargetOptions(bool hasTimeout)
+internal sealed partial class TargetOptions(Command command, bool hasTimeout)
 {
     private const string DefaultTimeout = "10m";
 
-    private readonly KubernetesOptions _kubernetes = new();
-    private readonly Option<string?> _namespace = CommonOptions.Namespace(
+    private readonly Option<string?>? _timeout = hasTimeout
+        ? command.AddText("--timeout", $"The maximum time to wait. Defaults to {DefaultTimeout}.", "DURATION")
+        : null;
+
+    private readonly Option<string?> _namespace = command.AddNamespace(
         $"The namespace of the installation. Defaults to {InstallConfig.DefaultNamespace}."
     );
-    private readonly Option<string?> _timeout = CommonOptions.Text(
-        "--timeout",
-        $"The maximum time to wait. Defaults to {DefaultTimeout}.",
-        "DURATION"
-    );
 
-    public void AddTo(Command command)
-    {
-        if (hasTimeout)
-            command.Add(_timeout);
-        command.Add(_namespace);
-        _kubernetes.AddTo(command);
-    }
+    private readonly KubernetesOptions _kubernetes = new(command);
 
     /// <exception cref="CommandException">The name is invalid.</exception>
     public string ReadNamespace(ParseResult parsed)
@@ -44,12 +36,11 @@ internal sealed partial class TargetOptions(bool hasTimeout)
     /// <exception cref="CommandException">The duration is invalid.</exception>
     public TimeSpan ReadTimeout(ParseResult parsed)
     {
-        var text = parsed.GetValue(_timeout) ?? DefaultTimeout;
+        var text = (_timeout is null ? null : parsed.GetValue(_timeout)) ?? DefaultTimeout;
         return GoDuration.TryParse(text) ?? throw new CommandException($"--timeout {text}: {GoDuration.Hint}");
     }
 
-    public KubernetesAccess Connect(ParseResult parsed, CliServices services) =>
-        services.Kubernetes(_kubernetes.Read(parsed, services));
+    public KubernetesAccess Connect(ParseResult parsed, CliServices services) => _kubernetes.Connect(parsed, services);
 
     [GeneratedRegex(@"^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\z", RegexOptions.ExplicitCapture)]
     private static partial Regex NamespacePattern();

@@ -25,31 +25,23 @@ internal static class UninstallCommand
 
     public static Command Create(CliServices services)
     {
-        var resources = CommonOptions.Flag(
-            "--delete-resources",
-            "Also delete the Kafka clusters and all other resources in all namespaces, except the event cluster."
-        );
-        var installNamespace = CommonOptions.Flag(
-            "--delete-namespace",
-            "Also delete the namespace of the installation, with the spools, the event cluster and its audit log."
-        );
-        var crds = CommonOptions.Flag("--delete-crds", "Also delete the CRDs. No resource may remain.");
-        var dryRun = CommonOptions.Flag("--dry-run", "Print what would change, and change nothing.");
-        var yes = CommonOptions.Flag("--yes", "Do not ask for confirmation.", "-y");
-        var target = new TargetOptions(hasTimeout: true);
         var command = new DocumentedCommand(
             "uninstall",
             "Remove GitOpsKafka. By default, the CRDs, all Kafka clusters and their data are kept.",
             Help
-        )
-        {
-            resources,
-            installNamespace,
-            crds,
-            dryRun,
-            yes,
-        };
-        target.AddTo(command);
+        );
+        var resources = command.AddFlag(
+            "--delete-resources",
+            "Also delete the Kafka clusters and all other resources in all namespaces, except the event cluster."
+        );
+        var installNamespace = command.AddFlag(
+            "--delete-namespace",
+            "Also delete the namespace of the installation, with the spools, the event cluster and its audit log."
+        );
+        var crds = command.AddFlag("--delete-crds", "Also delete the CRDs. No resource may remain.");
+        var dryRun = command.AddFlag("--dry-run", "Print what would change, and change nothing.");
+        var yes = command.AddFlag("--yes", "Do not ask for confirmation.", "-y");
+        var target = new TargetOptions(command, hasTimeout: true);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

@@ -4,16 +4,14 @@ using GitOpsKafka.Adapters.Hosting;
 namespace GitOpsKafka.Cli.Observed;
 
 /// <summary>The flags that select a Kubernetes API server.</summary>
-internal sealed class KubernetesOptions
+internal sealed class KubernetesOptions(Command command)
 {
-    private readonly Option<string?> _kubeconfig = CommonOptions.Text(SharedSwitches.Kubeconfig);
-    private readonly Option<string?> _context = CommonOptions.Text(SharedSwitches.Context);
+    private readonly Option<string?> _kubeconfig = command.AddText(SharedSwitches.Kubeconfig);
+    private readonly Option<string?> _context = command.AddText(SharedSwitches.Context);
 
-    public void AddTo(Command command)
-    {
-        command.Add(_kubeconfig);
-        command.Add(_context);
-    }
+    /// <inheritdoc cref="Read" path="/exception"/>
+    public KubernetesAccess Connect(ParseResult parsed, CliServices services) =>
+        services.Kubernetes(Read(parsed, services));
 
     /// <exception cref="CommandException">The kubeconfig file does not exist.</exception>
     public KubernetesTarget Read(ParseResult parsed, CliServices services)

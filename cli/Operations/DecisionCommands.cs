@@ -44,29 +44,22 @@ internal static class DecisionCommands
 
     public static Command CreateApprove(CliServices services)
     {
-        var attempt = new Option<int?>("--attempt")
-        {
-            Description = "Approve only this attempt. An edit of the request starts another one.",
-            HelpName = "NUMBER",
-        };
-        var commit = new Option<string?>("--commit")
-        {
-            Description = "Approve all changes of this commit that wait, in all namespaces unless -n is set.",
-            HelpName = "SHA",
-        };
-        var now = new Option<bool>("--now") { Description = "Also skip the deletion delay." };
-        var name = new Argument<string?>("NAME")
-        {
-            Description = "The operation, as NAME or NAMESPACE/NAME, or its resource, as KIND/NAME.",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        var command = new DocumentedCommand("approve", "Approve a waiting operation.", ApproveHelp)
-        {
-            name,
-            commit,
-            now,
-            attempt,
-        };
+        var command = new DocumentedCommand("approve", "Approve a waiting operation.", ApproveHelp);
+        var name = command.AddOptionalArgument(
+            "NAME",
+            "The operation, as NAME or NAMESPACE/NAME, or its resource, as KIND/NAME."
+        );
+        var commit = command.AddOption<string?>(
+            "--commit",
+            "Approve all changes of this commit that wait, in all namespaces unless -n is set.",
+            "SHA"
+        );
+        var now = command.AddFlag("--now", "Also skip the deletion delay.");
+        var attempt = command.AddOption<int?>(
+            "--attempt",
+            "Approve only this attempt. An edit of the request starts another one.",
+            "NUMBER"
+        );
         return Configure(command, services, ApproveAsync);
 
         Task<int> ApproveAsync(ParseResult parsed, Scope scope, CancellationToken cancellationToken)
@@ -96,12 +89,10 @@ internal static class DecisionCommands
 
     public static Command CreateCancel(CliServices services)
     {
-        var name = new Argument<string>("NAME") { Description = "The operation, as NAME or NAMESPACE/NAME." };
-        return Configure(
-            new DocumentedCommand("cancel", "Cancel a waiting or running operation.", CancelHelp) { name },
-            services,
-            (parsed, scope, cancellationToken) =>
-                HandlerOf(parsed.GetRequiredValue(name), scope, services).CancelAsync(cancellationToken)
+        var command = new DocumentedCommand("cancel", "Cancel a waiting or running operation.", CancelHelp);
+        var name = command.AddArgument("NAME", "The operation, as NAME or NAMESPACE/NAME.");
+        return Configure(command, services, (parsed, scope, cancellationToken) =>
+            HandlerOf(parsed.GetRequiredValue(name), scope, services).CancelAsync(cancellationToken)
         );
     }
 
@@ -111,18 +102,15 @@ internal static class DecisionCommands
         Func<ParseResult, Scope, CancellationToken, Task<int>> decide
     )
     {
-        var namespaceOption = CommonOptions.Namespace(
+        var namespaceOption = command.AddNamespace(
             "The namespace of the operation. Defaults to the namespace of the current context."
         );
-        var output = CommonOptions.Output("text", "json", "yaml");
-        var kubernetes = new KubernetesOptions();
-        command.Add(namespaceOption);
-        command.Add(output);
-        kubernetes.AddTo(command);
+        var output = command.AddOutput("text", "json", "yaml");
+        var kubernetes = new KubernetesOptions(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                using var access = services.Kubernetes(kubernetes.Read(parsed, services));
+                using var access = kubernetes.Connect(parsed, services);
                 var flag = ResourceArguments.CheckNamespace(parsed.GetValue(namespaceOption));
                 return await decide(
                     parsed,

@@ -32,25 +32,21 @@ internal static class OperationsCommand
 
     public static Command Create(CliServices services)
     {
-        var namespaceOption = CommonOptions.Namespace(
-            "The namespace of the resources or of their cluster. Defaults to the namespace of the current context."
-        );
-        var allNamespaces = CommonOptions.AllNamespaces();
-        var output = CommonOptions.Output("text", "json", "yaml");
-        var kubernetes = new KubernetesOptions();
         var command = new DocumentedCommand("operations", "List running, waiting and finished operations.", Help)
         {
             DecisionCommands.CreateApprove(services),
             DecisionCommands.CreateCancel(services),
-            namespaceOption,
-            allNamespaces,
-            output,
         };
-        kubernetes.AddTo(command);
+        var namespaceOption = command.AddNamespace(
+            "The namespace of the resources or of their cluster. Defaults to the namespace of the current context."
+        );
+        var allNamespaces = command.AddAllNamespaces();
+        var output = command.AddOutput("text", "json", "yaml");
+        var kubernetes = new KubernetesOptions(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                using var access = services.Kubernetes(kubernetes.Read(parsed, services));
+                using var access = kubernetes.Connect(parsed, services);
                 var @namespace = parsed.GetValue(allNamespaces)
                     ? null
                     : ResourceArguments.CheckNamespace(parsed.GetValue(namespaceOption)) ?? access.Namespace;

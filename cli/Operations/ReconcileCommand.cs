@@ -26,30 +26,20 @@ internal static class ReconcileCommand
 
     public static Command Create(CliServices services)
     {
-        var resource = new ResourceArguments(
-            "For a resource that is not a source, its source is reconciled. Defaults to the repository "
-                + "of the installation.",
-            $", or to {ResourceLocator.InstallationNamespace} without RESOURCE"
-        );
-        var wait = CommonOptions.Flag("--wait", "Also wait until the servers match the commit or a change is stuck.");
-        var timeout = new Option<string>("--timeout")
-        {
-            Description = "The maximum time to wait.",
-            HelpName = "DURATION",
-            DefaultValueFactory = _ => "5m",
-        };
-        var output = CommonOptions.Output("text", "json", "yaml");
         var command = new DocumentedCommand(
             "reconcile",
             "Fetch a source immediately, request its changes, and wait for the result.",
             Help
-        )
-        {
-            wait,
-            timeout,
-            output,
-        };
-        resource.AddTo(command);
+        );
+        var wait = command.AddFlag("--wait", "Also wait until the servers match the commit or a change is stuck.");
+        var timeout = command.AddOption<string>("--timeout", "The maximum time to wait.", "DURATION").WithDefault("5m");
+        var output = command.AddOutput("text", "json", "yaml");
+        var resource = new ResourceArguments(
+            command,
+            "For a resource that is not a source, its source is reconciled. Defaults to the repository "
+                + "of the installation.",
+            $", or to {ResourceLocator.InstallationNamespace} without RESOURCE"
+        );
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

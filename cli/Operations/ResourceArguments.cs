@@ -7,44 +7,23 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Cli.Operations;
 
 /// <summary>The arguments and flags with which a command selects one live resource.</summary>
-internal sealed class ResourceArguments
+/// <param name="whenOmitted">The help for a command line without a resource; null if one is required.</param>
+/// <param name="namespaceNote">An addition to the help of <c>--namespace</c>.</param>
+internal sealed class ResourceArguments(Command command, string? whenOmitted = null, string namespaceNote = "")
 {
     private const string Forms = "KIND/NAME, KIND NAME or KIND/NAMESPACE/NAME";
 
-    private readonly Argument<string?> _resource;
-    private readonly Argument<string?> _name = new("NAME")
-    {
-        Description = "The name of the resource, if RESOURCE is only a kind.",
-        Arity = ArgumentArity.ZeroOrOne,
-    };
-    private readonly Option<string?> _namespace;
-    private readonly KubernetesOptions _kubernetes = new();
+    private readonly Argument<string?> _resource = AddResource(command, whenOmitted);
+    private readonly Argument<string?> _name = command.AddOptionalArgument(
+        "NAME",
+        "The name of the resource, if RESOURCE is only a kind."
+    );
+    private readonly Option<string?> _namespace = command.AddNamespace(
+        $"The namespace of the resource. Defaults to the namespace of the current context{namespaceNote}."
+    );
+    private readonly KubernetesOptions _kubernetes = new(command);
 
-    /// <param name="whenOmitted">The help for a command line without a resource; null if one is required.</param>
-    /// <param name="namespaceNote">An addition to the help of <c>--namespace</c>.</param>
-    public ResourceArguments(string? whenOmitted = null, string namespaceNote = "")
-    {
-        _resource = new Argument<string?>("RESOURCE")
-        {
-            Description = $"A resource, such as kafkatopic/orders or source/platform. {whenOmitted}".TrimEnd(),
-            Arity = whenOmitted is null ? ArgumentArity.ExactlyOne : ArgumentArity.ZeroOrOne,
-        };
-        _resource.CompletionSources.Add(_ => KindNames.All);
-        _namespace = CommonOptions.Namespace(
-            $"The namespace of the resource. Defaults to the namespace of the current context{namespaceNote}."
-        );
-    }
-
-    public void AddTo(Command command)
-    {
-        command.Add(_resource);
-        command.Add(_name);
-        command.Add(_namespace);
-        _kubernetes.AddTo(command);
-    }
-
-    public KubernetesAccess Connect(ParseResult parsed, CliServices services) =>
-        services.Kubernetes(_kubernetes.Read(parsed, services));
+    public KubernetesAccess Connect(ParseResult parsed, CliServices services) => _kubernetes.Connect(parsed, services);
 
     /// <summary>Returns the value of <c>--namespace</c>, or null if it is not set.</summary>
     /// <exception cref="CommandException">The value cannot be a namespace.</exception>
@@ -87,6 +66,16 @@ internal sealed class ResourceArguments
     /// <summary>Describes a resource that does not exist.</summary>
     public static string NotFound(ResourceKey key) =>
         $"{key.Kind} {key.Name} not found in namespace {key.Namespace}; select another namespace with -n";
+
+    private static Argument<string?> AddResource(Command command, string? whenOmitted)
+    {
+        var description = $"A resource, such as kafkatopic/orders or source/platform. {whenOmitted}".TrimEnd();
+        var resource = command.AddOptionalArgument("RESOURCE", description);
+        if (whenOmitted is null)
+            resource.Arity = ArgumentArity.ExactlyOne;
+        resource.CompletionSources.Add(_ => KindNames.All);
+        return resource;
+    }
 
     private static ResourceKey? KeyOf(string kind, string @namespace, string name) =>
         ResourceKey.TryOf(KindNames.Get(kind).Type.Kind, @namespace, name);

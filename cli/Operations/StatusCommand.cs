@@ -26,19 +26,14 @@ internal static class StatusCommand
 
     public static Command Create(CliServices services)
     {
-        var resource = new ResourceArguments("Defaults to all resources in the namespace.");
-        var allNamespaces = CommonOptions.AllNamespaces();
-        var output = CommonOptions.Output("text", "json", "yaml");
         var command = new DocumentedCommand(
             "status",
             "Explain what is blocked or failing, since when, and what to do.",
             Help
-        )
-        {
-            allNamespaces,
-            output,
-        };
-        resource.AddTo(command);
+        );
+        var allNamespaces = command.AddAllNamespaces();
+        var output = command.AddOutput("text", "json", "yaml");
+        var resource = new ResourceArguments(command, "Defaults to all resources in the namespace.");
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

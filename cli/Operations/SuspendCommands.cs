@@ -58,10 +58,8 @@ internal static class SuspendCommands
 
     private static DocumentedCommand Configure(DocumentedCommand command, CliServices services, bool shouldSuspend)
     {
-        var resource = new ResourceArguments();
-        var output = CommonOptions.Output("text", "json", "yaml");
-        resource.AddTo(command);
-        command.Add(output);
+        var resource = new ResourceArguments(command);
+        var output = command.AddOutput("text", "json", "yaml");
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

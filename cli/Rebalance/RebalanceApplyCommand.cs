@@ -1,4 +1,6 @@
 using System.CommandLine;
+using GitOpsKafka.Cli.Clusters;
+using GitOpsKafka.Cli.Observed;
 
 namespace GitOpsKafka.Cli.Rebalance;
 
@@ -26,23 +28,21 @@ internal static class RebalanceApplyCommand
 
     public static Command Create(CliServices services)
     {
-        var options = new RebalanceOptions();
-        var yes = CommonOptions.Flag("--yes", "Do not ask for confirmation.", "-y");
         var command = new DocumentedCommand(
             "apply",
             "Start a rebalance and show its progress. A worker moves the replicas in batches, throttled by "
                 + "spec.rebalance of the cluster.",
             Help
-        )
-        {
-            yes,
-        };
-        options.AddTo(command);
+        );
+        var yes = command.AddFlag("--yes", "Do not ask for confirmation.", "-y");
+        var cluster = new ClusterArguments(command);
+        var options = new RebalanceOptions(command);
+        var kubernetesOptions = new KubernetesOptions(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                using var kubernetes = options.ConnectToKubernetes(parsed, services);
-                var live = await options.GetClusterAsync(parsed, kubernetes, cancellationToken);
+                using var kubernetes = kubernetesOptions.Connect(parsed, services);
+                var live = await cluster.GetClusterAsync(parsed, kubernetes, cancellationToken);
                 return await new RebalanceApplyHandler(services, kubernetes.Api).RunAsync(
                     live,
                     options.ReadRequest(parsed),

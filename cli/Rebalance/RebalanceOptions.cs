@@ -3,24 +3,19 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Cli.Clusters;
 using GitOpsKafka.Platform.Balancing;
 
 namespace GitOpsKafka.Cli.Rebalance;
 
-/// <summary>
-/// The arguments that the <c>rebalance</c> commands share: the cluster, the kubeconfig, and for <c>plan</c> and
-/// <c>apply</c> the brokers to drain or fill.
-/// </summary>
-internal sealed class RebalanceOptions : ClusterArguments
+/// <summary>The flags of <c>rebalance plan</c> and <c>rebalance apply</c>: the brokers to drain or fill.</summary>
+internal sealed class RebalanceOptions(Command command)
 {
-    private readonly Option<int[]> _drain = BrokerListOption("--drain", "The brokers to move all replicas off.");
-    private readonly Option<int[]> _fill = BrokerListOption(
+    private readonly Option<int[]> _drain = AddBrokerList(command, "--drain", "The brokers to move all replicas off.");
+    private readonly Option<int[]> _fill = AddBrokerList(
+        command,
         "--fill",
         "The brokers to fill up to their share of replicas. No other broker receives replicas."
     );
-
-    public void AddTo(Command command, bool withBrokers = true) => AddTo(command, withBrokers ? [_drain, _fill] : []);
 
     public BalanceRequest ReadRequest(ParseResult parsed) =>
         new([.. parsed.GetValue(_drain) ?? []], [.. parsed.GetValue(_fill) ?? []]);
@@ -37,13 +32,12 @@ internal sealed class RebalanceOptions : ClusterArguments
             throw new CommandException($"broker {string.Join(", ", both)} cannot be both drained and filled");
     }
 
-    private static Option<int[]> BrokerListOption(string option, string description) =>
-        new(option)
-        {
-            Description = description,
-            HelpName = "ID,...",
-            CustomParser = ParseBrokerIds,
-        };
+    private static Option<int[]> AddBrokerList(Command command, string name, string description)
+    {
+        var option = command.AddOption<int[]>(name, description, "ID,...");
+        option.CustomParser = ParseBrokerIds;
+        return option;
+    }
 
     private static int[] ParseBrokerIds(ArgumentResult result)
     {

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Cli.Clusters;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Platform.Resources;
 
@@ -30,27 +31,23 @@ internal static class RebalancePlanCommand
 
     public static Command Create(CliServices services)
     {
-        var options = new RebalanceOptions();
-        var servers = new ServerAddressOption();
-        var portForward = new PortForwardOption();
-        var output = CommonOptions.Output("text", "json", "yaml");
         var command = new DocumentedCommand(
             "plan",
             "Preview which replicas would move to which brokers, and why. Does not modify the cluster.",
             Help
-        )
-        {
-            output,
-        };
-        options.AddTo(command);
-        servers.AddTo(command);
-        portForward.AddTo(command);
+        );
+        var output = command.AddOutput("text", "json", "yaml");
+        var cluster = new ClusterArguments(command);
+        var options = new RebalanceOptions(command);
+        var kubernetesOptions = new KubernetesOptions(command);
+        var servers = new ServerAddressOption(command);
+        var portForward = new PortForwardOption(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                using var kubernetes = options.ConnectToKubernetes(parsed, services);
+                using var kubernetes = kubernetesOptions.Connect(parsed, services);
                 var key = ResourceKinds.ResourceOf(
-                    (await options.GetClusterAsync(parsed, kubernetes, cancellationToken)).Key
+                    (await cluster.GetClusterAsync(parsed, kubernetes, cancellationToken)).Key
                 );
                 using var forwarder = services.Forwarder(() => kubernetes.Api, portForward.Read(parsed));
                 var kafka = services.Kafka(kubernetes.Api, new ServerRoutes(servers.Read(parsed, key), forwarder));

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Cli.Clusters;
+using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
@@ -27,15 +28,15 @@ internal static class RebalanceStatusCommand
 
     public static Command Create(CliServices services)
     {
-        var options = new RebalanceOptions();
-        var output = CommonOptions.Output("text", "json", "yaml");
-        var command = new DocumentedCommand("status", "Show the progress of a rebalance.", Help) { output };
-        options.AddTo(command, withBrokers: false);
+        var command = new DocumentedCommand("status", "Show the progress of a rebalance.", Help);
+        var output = command.AddOutput("text", "json", "yaml");
+        var cluster = new ClusterArguments(command);
+        var kubernetesOptions = new KubernetesOptions(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                using var kubernetes = options.ConnectToKubernetes(parsed, services);
-                var live = await options.GetClusterAsync(parsed, kubernetes, cancellationToken);
+                using var kubernetes = kubernetesOptions.Connect(parsed, services);
+                var live = await cluster.GetClusterAsync(parsed, kubernetes, cancellationToken);
                 var observed = await ClusterRequester.ObserveAsync(kubernetes.Api, live, cancellationToken);
                 var request = ClusterRequest.Rebalance.PendingIn(live, observed).FirstOrDefault()?.Value ?? "";
                 return PrintStatus(services.Console, live, request, parsed.GetRequiredValue(output));

@@ -36,43 +36,27 @@ internal static class ReportCommand
 
     public static Command Create(CliServices services)
     {
-        var name = new Argument<string?>("CLUSTER")
-        {
-            Description = "The name of the cluster. Defaults to all clusters.",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        var namespaceOption = CommonOptions.Namespace(
-            "The namespace of the clusters. Defaults to the namespace of the current context."
-        );
-        var allNamespaces = CommonOptions.AllNamespaces();
-        var label = CommonOptions.Text("--by-label", "Group the topics by this label instead of by tenant.", "KEY");
-        var unusedFor = CommonOptions.Text(
-            "--unused-for",
-            "The time without writes and reads after which a topic is unused. Defaults to 30d.",
-            "DURATION"
-        );
-        var topics = CommonOptions.Flag("--all-topics", "List every topic. In CSV, the topics replace the teams.");
-        var output = CommonOptions.Output("table", "json", "yaml", "csv");
-        var kubernetesOptions = new KubernetesOptions();
-        var servers = new ServerAddressOption();
-        var portForward = new PortForwardOption();
         var command = new DocumentedCommand(
             "report",
             "Print the usage of each team against its budget, and the unused topics.",
             Help
-        )
-        {
-            name,
-            namespaceOption,
-            allNamespaces,
-            label,
-            unusedFor,
-            topics,
-            output,
-        };
-        kubernetesOptions.AddTo(command);
-        servers.AddTo(command);
-        portForward.AddTo(command);
+        );
+        var name = command.AddOptionalArgument("CLUSTER", "The name of the cluster. Defaults to all clusters.");
+        var namespaceOption = command.AddNamespace(
+            "The namespace of the clusters. Defaults to the namespace of the current context."
+        );
+        var allNamespaces = command.AddAllNamespaces();
+        var label = command.AddText("--by-label", "Group the topics by this label instead of by tenant.", "KEY");
+        var unusedFor = command.AddText(
+            "--unused-for",
+            "The time without writes and reads after which a topic is unused. Defaults to 30d.",
+            "DURATION"
+        );
+        var topics = command.AddFlag("--all-topics", "List every topic. In CSV, the topics replace the teams.");
+        var output = command.AddOutput("table", "json", "yaml", "csv");
+        var kubernetesOptions = new KubernetesOptions(command);
+        var servers = new ServerAddressOption(command);
+        var portForward = new PortForwardOption(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
@@ -81,7 +65,7 @@ internal static class ReportCommand
                     parsed.GetValue(label),
                     services.Time.GetUtcNow()
                 );
-                using var kubernetes = services.Kubernetes(kubernetesOptions.Read(parsed, services));
+                using var kubernetes = kubernetesOptions.Connect(parsed, services);
                 var @namespace = parsed.GetValue(allNamespaces)
                     ? null
                     : parsed.GetValue(namespaceOption) ?? kubernetes.Namespace;

@@ -40,13 +40,12 @@ internal static class RunCommand
 
     public static Command Create(CliServices services)
     {
-        var options = new RunOptions();
         var command = new DocumentedCommand(
             "run",
             "Reconcile a repository with the cluster of the current context, running all components in this process.",
             Help
         );
-        options.AddTo(command);
+        var options = new RunOptions(command);
         command.SetAction((parsed, cancellationToken) => RunAsync(options, parsed, services, cancellationToken));
         return command;
     }

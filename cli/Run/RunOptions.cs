@@ -11,7 +11,7 @@ namespace GitOpsKafka.Cli.Run;
 /// The options of <c>run</c>. It takes them from the tables of the reconciler and the worker, so it also gets every
 /// flag that is added there.
 /// </summary>
-internal sealed class RunOptions
+internal sealed class RunOptions(Command command)
 {
     /// <summary>The flags whose name or default differs from that in the processes.</summary>
     private static readonly Switch[] OwnFlags =
@@ -50,60 +50,48 @@ internal sealed class RunOptions
         ),
     ];
 
-    private readonly (Switch Flag, Option Option)[] _flags = [.. PlainFlags().Select(flag => (flag, OptionOf(flag)))];
-    private readonly HelmFlags _helm = new("the repository root");
-    private readonly Option<string?> _namespace = CommonOptions.Namespace(SharedSwitches.Namespace.Help);
-    private readonly Option<bool> _allNamespaces = CommonOptions.AllNamespaces();
-    private readonly ServerAddressOption _servers = new();
+    private readonly (Switch Flag, Option Option)[] _flags =
+    [
+        .. PlainFlags().Select(flag => (flag, AddOption(command, flag))),
+    ];
 
-    private readonly Option<string[]> _set = new("--set")
-    {
-        Description = "Set a configuration key of all processes. Repeatable. Use it for a key that has no flag.",
-        HelpName = "KEY=VALUE",
-    };
-
-    public PortForwardOption PortForward { get; } = new();
+    private readonly Option<string[]> _set = command.AddOption<string[]>(
+        "--set",
+        "Set a configuration key of all processes. Repeatable. Use it for a key that has no flag.",
+        "KEY=VALUE"
+    );
 
     public Option<string?> SettingsFile { get; } =
-        CommonOptions.Text(
+        command.AddText(
             "--settings-file",
             "Path to a JSON file with configuration keys, such as appsettings.json.",
             "FILE"
         );
 
+    public Option<string?> CheckpointNamespace { get; } =
+        command.AddText(
+            "--checkpoint-namespace",
+            "Sign audit checkpoints, and store them and their key in this namespace.",
+            "NAMESPACE"
+        );
+
+    private readonly Option<string?> _namespace = command.AddNamespace(SharedSwitches.Namespace.Help);
+
+    private readonly Option<bool> _allNamespaces = command.AddAllNamespaces();
+
     public Option<string?> Urls { get; } =
-        CommonOptions.Text(
+        command.AddText(
             "--urls",
             "The address that serves /healthz, /readyz, /metrics and the push webhook. "
                 + "Defaults to a free port on localhost.",
             "URL"
         );
 
-    public Option<string?> CheckpointNamespace { get; } =
-        CommonOptions.Text(
-            "--checkpoint-namespace",
-            "Sign audit checkpoints, and store them and their key in this namespace.",
-            "NAMESPACE"
-        );
+    private readonly ServerAddressOption _servers = new(command);
 
-    public void AddTo(Command command)
-    {
-        Option[] options =
-        [
-            .. _flags.Select(flag => flag.Option),
-            _set,
-            SettingsFile,
-            CheckpointNamespace,
-            _namespace,
-            _allNamespaces,
-            Urls,
-        ];
-        foreach (var option in options)
-            command.Add(option);
-        _servers.AddTo(command);
-        PortForward.AddTo(command);
-        _helm.AddTo(command);
-    }
+    public PortForwardOption PortForward { get; } = new(command);
+
+    private readonly HelmFlags _helm = new(command, "the repository root");
 
     /// <summary>Returns the command line as the arguments of a process, such as <c>--Git:Branch=main</c>.</summary>
     /// <exception cref="CommandException">An option is invalid.</exception>
@@ -138,8 +126,8 @@ internal sealed class RunOptions
             .GroupBy(flag => flag.Setting, (_, flags) => flags.Last(), StringComparer.Ordinal)
             .Where(flag => flag.Name != "--namespace" && !flag.Name.StartsWith("--helm-", StringComparison.Ordinal));
 
-    private static Option OptionOf(Switch flag) =>
-        flag.ValueName is null ? CommonOptions.Flag(flag.Name, flag.Help) : CommonOptions.Text(flag);
+    private static Option AddOption(Command command, Switch flag) =>
+        flag.ValueName is null ? command.AddFlag(flag.Name, flag.Help) : command.AddText(flag);
 
     private static (string Key, string? Value) ParsePair(string pair) =>
         pair.Split('=', 2) is [var name, var value]

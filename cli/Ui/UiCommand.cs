@@ -15,7 +15,7 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Cli.Ui;
 
 /// <summary><c>gitopskafka ui</c> serves the console on loopback, with the permissions of the user's kubeconfig.</summary>
-internal sealed class UiCommand(CliServices services)
+internal sealed class UiCommand(Command command, CliServices services)
 {
     private const int DefaultPort = 8492;
 
@@ -33,38 +33,31 @@ internal sealed class UiCommand(CliServices services)
         """
     );
 
-    private readonly Option<int> _port = new("--port")
-    {
-        Description = "The port on 127.0.0.1. 0 selects a free port.",
-        HelpName = "PORT",
-        DefaultValueFactory = _ => DefaultPort,
-    };
-    private readonly Option<string?> _namespace = CommonOptions.Namespace(
+    private readonly Option<int> _port = command
+        .AddOption<int>("--port", "The port on 127.0.0.1. 0 selects a free port.", "PORT")
+        .WithDefault(DefaultPort);
+
+    private readonly Option<string?> _namespace = command.AddNamespace(
         "Show the resources of only this namespace, or of these comma-separated namespaces. Defaults to all "
             + "namespaces that you may read."
     );
-    private readonly AuditLogOptions _auditLog = new();
-    private readonly KubernetesOptions _kubernetes = new();
-    private readonly PortForwardOption _portForward = new();
-    private readonly ServerAddressOption _addresses = new();
+
+    private readonly AuditLogOptions _auditLog = new(command, hasFile: false);
+
+    private readonly ServerAddressOption _addresses = new(command);
+
+    private readonly KubernetesOptions _kubernetes = new(command);
+
+    private readonly PortForwardOption _portForward = new(command);
 
     public static Command Create(CliServices services)
     {
-        var ui = new UiCommand(services);
         var command = new DocumentedCommand(
             "ui",
             "Serve the read-only web console on this machine, with the permissions of your kubeconfig.",
             Help
-        )
-        {
-            ui._port,
-            ui._namespace,
-        };
-        ui._auditLog.AddTopicFlagsTo(command);
-        ui._addresses.AddTo(command);
-        ui._kubernetes.AddTo(command);
-        ui._portForward.AddTo(command);
-        command.SetAction(ui.RunAsync);
+        );
+        command.SetAction(new UiCommand(command, services).RunAsync);
         return command;
     }
 
@@ -74,7 +67,7 @@ internal sealed class UiCommand(CliServices services)
         if (port is < 0 or > IPEndPoint.MaxPort)
             throw new CommandException($"--port {port}: expected a number from 0 to 65535");
         var addresses = _addresses.Read(parsed);
-        using var kubernetes = services.Kubernetes(_kubernetes.Read(parsed, services));
+        using var kubernetes = _kubernetes.Connect(parsed, services);
         var watches = await new WatchPermissions(kubernetes).FindAsync(parsed.GetValue(_namespace), cancellationToken);
         foreach (var problem in watches.Problems)
             services.Console.Warn($"{problem.Message} {problem.Remedy}");

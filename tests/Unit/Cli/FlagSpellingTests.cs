@@ -102,8 +102,8 @@ public sealed class FlagSpellingTests : IDisposable
     [InlineData("KafkaConnect/streaming/etl", "connect/streaming/etl=localhost:1")]
     public void Kafka_bootstrap_accepts_every_form(string key, string entry)
     {
-        var (option, command) = (new ServerAddressOption(), new RootCommand());
-        option.AddTo(command);
+        var command = new RootCommand();
+        var option = new ServerAddressOption(command);
 
         var addresses = option.Read(
             command.Parse(["--kafka-bootstrap", entry]),

@@ -19,8 +19,8 @@ public sealed class RunCommandTests : IDisposable
     [Fact]
     public async Task Options_are_mapped_to_configuration_keys()
     {
-        var (options, command) = (new RunOptions(), new RootCommand());
-        options.AddTo(command);
+        var command = new RootCommand();
+        var options = new RunOptions(command);
 
         await using var run = RunSettings.Read(
             options,
@@ -42,8 +42,8 @@ public sealed class RunCommandTests : IDisposable
     public async Task Feedback_and_checkpoints_reach_the_host()
     {
         using var bus = MockBus.Start();
-        var (options, command) = (new RunOptions(), new RootCommand());
-        options.AddTo(command);
+        var command = new RootCommand();
+        var options = new RunOptions(command);
         await using var run = RunSettings.Read(
             options,
             command.Parse(

@@ -311,8 +311,8 @@ public sealed class RunSettingsTests : IDisposable
 
     private RunSettings Read(params string[] arguments)
     {
-        var (options, command) = (new RunOptions(), new RootCommand());
-        options.AddTo(command);
+        var command = new RootCommand();
+        var options = new RunOptions(command);
         var parsed = command.Parse(arguments);
         Assert.Empty(parsed.Errors);
         return RunSettings.Read(options, parsed, _cli.CreateServices(new CliConsole(TextWriter.Null, _errors)));
