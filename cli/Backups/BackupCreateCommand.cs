@@ -68,11 +68,7 @@ internal static class BackupCreateCommand
             var run = await backup.RunAsync(cancellationToken);
 
             var result = progress.Finish(backup.Status, settings, run, backup.EarlierTopics ?? []);
-            var format = parsed.GetRequiredValue(output);
-            if (format == "text")
-                services.Console.Write(Summary(result));
-            else
-                services.Console.WriteData(DocumentSerializer.Serialize(format, result));
+            services.Console.WriteResult(parsed.GetRequiredValue(output), result, () => [Summary(result)]);
             if (result.Gaps.Count > 0)
                 await new ReportedGaps(backup.Status.Last!.Gaps).WriteAsync(store.Repository, cancellationToken);
             return result.Complete ? ExitCode.Success : ExitCode.Findings;

@@ -131,12 +131,9 @@ internal static class BackupListCommand
     )
     {
         const int MaxWarnings = 10;
-        if (format != "table")
-            console.WriteData(DocumentSerializer.Serialize(format, document));
-        else if (showTopics)
-            console.Write(BackupLines.Topics(document.Topics));
-        else
-            console.Write(BackupLines.Checkpoints(document.Checkpoints));
+        console.WriteResult(format, document, () =>
+            showTopics ? BackupLines.Topics(document.Topics) : BackupLines.Checkpoints(document.Checkpoints)
+        );
 
         var warnings = damage
             .Select(error => error.Message)

@@ -3,7 +3,6 @@ using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Queries;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -80,10 +79,9 @@ internal static class BackupRestoreCommand
     {
         var (plan, fault) = await PlanAsync(repository, client, settings, services.Time, cancellationToken);
         var document = RestorePlanDocument.Of(settings.Id, plan) with { Fault = fault };
-        if (format == "text")
-            services.Console.Write(RestoreLines.Topics(document).Concat(MissingLines.Table(document.Missing)));
-        else
-            services.Console.WriteData(DocumentSerializer.Serialize(format, document));
+        services.Console.WriteResult(format, document, () =>
+            RestoreLines.Topics(document).Concat(MissingLines.Table(document.Missing))
+        );
         foreach (var warning in RestoreStatus.Limit(plan.Warnings))
             services.Console.Warn(warning);
         if (fault is not null)
@@ -183,7 +181,7 @@ internal static class BackupRestoreCommand
 
         var result = new RestoreResultDocument(settings.Id, runner.Report.Restore!, runner.Report.Fault);
         if (format != "text")
-            console.WriteData(DocumentSerializer.Serialize(format, result));
+            console.WriteDocument(format, result);
         if (result.Fault is { } fault)
         {
             console.NoteError(fault.Message);

@@ -92,17 +92,12 @@ internal static class BackupVerifyCommand
 
     private static void Write(CliConsole console, VerificationReport report, SourceComparison? source, string format)
     {
-        if (format == "text")
-            console.Write(
-                report
-                    .Findings.Select(BackupLines.Finding)
-                    .Concat(MissingLines.Table(report.Missing ?? []))
-                    .Concat(source?.Lines() ?? [])
-            );
-        else
-            console.WriteData(
-                DocumentSerializer.Serialize(format, Document.Of(report) with { Cluster = source?.ToDocument() })
-            );
+        console.WriteResult(format, Document.Of(report) with { Cluster = source?.ToDocument() }, () =>
+            report
+                .Findings.Select(BackupLines.Finding)
+                .Concat(MissingLines.Table(report.Missing ?? []))
+                .Concat(source?.Lines() ?? [])
+        );
         console.Note(BackupLines.Summary(report));
         if (report is { IsIntact: false, Records: not null, Missing: [] })
             console.Note("the last stored recovery point of each topic can still be restored completely");

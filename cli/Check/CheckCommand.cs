@@ -67,10 +67,7 @@ internal static class CheckCommand
     private static int Print(List<CheckResult> checks, string format, CliConsole console)
     {
         var passed = !checks.Exists(result => result.Status == CheckStatus.Failed);
-        if (format == "text")
-            console.Write(checks.SelectMany(CheckLines.Of));
-        else
-            console.WriteData(DocumentSerializer.Serialize(format, new { passed, checks }));
+        console.WriteResult(format, new { passed, checks }, () => checks.SelectMany(CheckLines.Of));
         return passed ? ExitCode.Success : ExitCode.Findings;
     }
 }

@@ -99,7 +99,7 @@ internal static class AuditListCommand
         else if (format == "name")
             console.Write(changes.Select(change => StyledLine.Plain(change.History.ChangeId)));
         else
-            console.WriteData(DocumentSerializer.Serialize(format, ToDocuments(changes, rejections)));
+            console.WriteDocument(format, ToDocuments(changes, rejections));
         if (contents.UnrecognizedRecords > 0)
             console.Warn(
                 $"skipped {Print.Count(contents.UnrecognizedRecords, "unrecognized record")}; "

@@ -81,10 +81,7 @@ internal static class AuditShowCommand
         }
 
         var events = contents.EventsOf(change.History.ChangeId).ToList();
-        if (format == "text")
-            console.Write(ChangeLines.Of(change, events));
-        else
-            console.WriteData(DocumentSerializer.Serialize(format, ChangeDocument.Of(change, events)));
+        console.WriteResult(format, ChangeDocument.Of(change, events), () => ChangeLines.Of(change, events));
         return ExitCode.Success;
     }
 }

@@ -56,7 +56,7 @@ internal static class AuditStateCommand
                     : new PastStateQuery(time, Namespace: scope);
                 using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
                 var state = await query.RunAsync(auditLog.Source, cancellationToken);
-                services.Console.WriteData(DocumentSerializer.Serialize(parsed.GetRequiredValue(output), state));
+                services.Console.WriteDocument(parsed.GetRequiredValue(output), state);
                 return Summarize(services.Console, query, state);
             }
         );

@@ -104,10 +104,7 @@ internal static class AuditVerifyCommand
             UnanchoredEvents = anchor.NewerEvents,
             Checkpoint = checkpoint,
         };
-        if (format == "text")
-            console.Write(VerificationLines.Of(report));
-        else
-            console.WriteData(DocumentSerializer.Serialize(format, document));
+        console.WriteResult(format, document, () => VerificationLines.Of(report));
         if (checkpoint is not null)
         {
             foreach (var note in CheckpointLines.Notes(checkpoint))

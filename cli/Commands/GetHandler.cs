@@ -134,15 +134,8 @@ internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRe
     {
         if (!request.IsTable && request.Format != "name")
         {
-            Console.WriteData(
-                DocumentSerializer.Serialize(
-                    request.Format,
-                    ResourceDocument.Of(
-                        [.. lists.SelectMany(entry => entry.List.Items)],
-                        isSingle: request.Names.Length == 1
-                    )
-                )
-            );
+            var items = lists.SelectMany(entry => entry.List.Items).ToImmutableArray();
+            Console.WriteDocument(request.Format, ResourceDocument.Of(items, isSingle: request.Names.Length == 1));
             return;
         }
 

@@ -78,8 +78,6 @@ internal sealed class PlanHandler(CliServices services)
         else if (request.Format == "markdown")
             services.Console.WriteData(PlanMarkdown.Of(plan, revision.Commit, notices, Describe, Outline));
         else
-            services.Console.WriteData(
-                DocumentSerializer.Serialize(request.Format, PlanDocument.Of(plan, revision, backups, notices))
-            );
+            services.Console.WriteDocument(request.Format, PlanDocument.Of(plan, revision, backups, notices));
     }
 }

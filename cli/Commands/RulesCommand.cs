@@ -51,10 +51,7 @@ internal static class RulesCommand
             return ExitCode.Findings;
         }
 
-        if (format != "table")
-            console.WriteData(DocumentSerializer.Serialize(format, rules));
-        else
-            console.Write(id is null ? Table(rules) : rules.SelectMany(Explain));
+        console.WriteResult(format, rules, () => id is null ? Table(rules) : rules.SelectMany(Explain));
         return ExitCode.Success;
     }
 

@@ -104,21 +104,15 @@ internal sealed class ValidateHandler(CliServices services)
 
     private void Print(ManifestReport report, ValidateRequest request)
     {
-        if (request.Format == "text")
-            services.Console.Write(ProblemLines.Of(report));
+        if (request.Format == "sarif")
+        {
+            // The paths in a commit are already relative to the repository root.
+            var folder = request.Revision is null ? WorkingTree.RelativePathOf(services.WorkingDirectory) : "";
+            services.Console.WriteData(SarifWriter.Write(report, ProductVersion.Number, folder));
+        }
+        else if (request.Format == "junit")
+            services.Console.WriteData(JUnitWriter.Write(report));
         else
-            services.Console.WriteData(
-                request.Format switch
-                {
-                    // The paths in a commit are already relative to the repository root.
-                    "sarif" => SarifWriter.Write(
-                        report,
-                        ProductVersion.Number,
-                        request.Revision is null ? WorkingTree.RelativePathOf(services.WorkingDirectory) : ""
-                    ),
-                    "junit" => JUnitWriter.Write(report),
-                    _ => DocumentSerializer.Serialize(request.Format, ProblemDocument.Of(report)),
-                }
-            );
+            services.Console.WriteResult(request.Format, ProblemDocument.Of(report), () => ProblemLines.Of(report));
     }
 }

@@ -20,12 +20,9 @@ internal static class VersionCommand
         var output = command.AddOutput("text", "json", "yaml");
         command.SetAction(parsed =>
         {
-            if (parsed.GetRequiredValue(output) is "text")
-                services.Console.Write(
-                    StyledLine.Plain($"gitopskafka {ProductVersion.Number} ({ResourceKinds.ApiVersion})")
-                );
-            else
-                services.Console.WriteData(DocumentSerializer.Serialize(parsed.GetRequiredValue(output), Document()));
+            services.Console.WriteResult(parsed.GetRequiredValue(output), Document(), () =>
+                [StyledLine.Plain($"gitopskafka {ProductVersion.Number} ({ResourceKinds.ApiVersion})")]
+            );
             return ExitCode.Success;
         });
         return command;

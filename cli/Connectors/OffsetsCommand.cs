@@ -2,7 +2,6 @@ using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Operations;
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -45,9 +44,7 @@ internal static class OffsetsCommand
                 var offsets = await connects
                     .For(connector.ConnectKey)
                     .DescribeOffsetsAsync(connector.ConnectorName, cancellationToken);
-                services.Console.WriteData(
-                    DocumentSerializer.Serialize(parsed.GetRequiredValue(output), new { offsets })
-                );
+                services.Console.WriteDocument(parsed.GetRequiredValue(output), new { offsets });
                 return ExitCode.Success;
             }
         );

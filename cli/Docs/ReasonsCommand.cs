@@ -58,7 +58,7 @@ internal static class ReasonsCommand
         }
 
         if (format != "table")
-            console.WriteData(DocumentSerializer.Serialize(format, reasons));
+            console.WriteDocument(format, reasons);
         else if (name is null)
             console.Write(new TextTable("Name", "Category", "Meaning").Lines([.. reasons.Select(Row)]));
         else

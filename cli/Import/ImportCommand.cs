@@ -1,6 +1,5 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Import;
 using GitOpsKafka.Import.Writing;
 
@@ -93,11 +92,7 @@ internal sealed class ImportCommand(Command command, CliServices services)
         var output = new OutputDirectory(services.FullPath(directory), parsed.GetValue(_overwrite), isDryRun);
         var report = ImportDocument.Of(result, files, await output.WriteAsync(files, cancellationToken), isDryRun);
 
-        var format = parsed.GetRequiredValue(_output);
-        if (format == "text")
-            services.Console.Write(ImportLines.Of(report, directory));
-        else
-            services.Console.WriteData(DocumentSerializer.Serialize(format, report));
+        services.Console.WriteResult(parsed.GetRequiredValue(_output), report, () => ImportLines.Of(report, directory));
         return report.Complete ? ExitCode.Success : ExitCode.Findings;
     }
 

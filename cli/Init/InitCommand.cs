@@ -109,7 +109,7 @@ internal static partial class InitCommand
     {
         if (format != "text")
         {
-            console.WriteData(DocumentSerializer.Serialize(format, result));
+            console.WriteDocument(format, result);
             return;
         }
 

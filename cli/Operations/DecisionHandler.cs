@@ -1,5 +1,4 @@
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
@@ -116,10 +115,7 @@ internal sealed class DecisionHandler(CliServices services, IKubernetesApi api, 
     private void Print(KafkaOperation operation)
     {
         var item = new OperationItem(operation);
-        if (format == "text")
-            services.Console.Write(OperationLines.Of(item, services.Time.GetUtcNow()));
-        else
-            services.Console.WriteData(DocumentSerializer.Serialize(format, item));
+        services.Console.WriteResult(format, item, () => OperationLines.Of(item, services.Time.GetUtcNow()));
     }
 
     private int Succeed(string text)

@@ -63,7 +63,7 @@ internal static class OperationsCommand
                 if (format == "text")
                     PrintText(services, items, @namespace);
                 else
-                    services.Console.WriteData(DocumentSerializer.Serialize(format, new { Operations = items }));
+                    services.Console.WriteDocument(format, new { Operations = items });
                 return ExitCode.Success;
             }
         );

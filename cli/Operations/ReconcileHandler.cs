@@ -127,10 +127,7 @@ internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api,
 
     private int Report(ReconcileResult result)
     {
-        if (format == "text")
-            Console.Write(Describe(result));
-        else
-            Console.WriteData(DocumentSerializer.Serialize(format, result));
+        Console.WriteResult(format, result, () => Describe(result));
         return result is { Ready: true, Suspended: false, BlockedChanges: 0, MissingResources: 0 }
             ? ExitCode.Success
             : ExitCode.Findings;

@@ -104,12 +104,9 @@ internal sealed class ResourceApprover(CliServices services, IKubernetesApi api,
 
     private void Print(List<ApprovedChange> approved)
     {
-        if (format == "text")
-            services.Console.Write(
-                approved.Select(change => StyledLine.Plain($"{change.Resource}: {change.Approval}"))
-            );
-        else
-            services.Console.WriteData(DocumentSerializer.Serialize(format, new { Approved = approved }));
+        services.Console.WriteResult(format, new { Approved = approved }, () =>
+            approved.Select(change => StyledLine.Plain($"{change.Resource}: {change.Approval}"))
+        );
         if (!skipsDelay && approved.Exists(change => Approval.Parse(change.Approval)!.Covers(Approval.Deletion)))
             services.Console.Note("a deletion first waits for the deletionDelay of its cluster, unless you add --now");
         services.Console.Note(

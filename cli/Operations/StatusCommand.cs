@@ -1,6 +1,5 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Diagnosis;
 
@@ -61,19 +60,14 @@ internal static class StatusCommand
                     throw new CommandException(
                         "a resource cannot be selected across all namespaces; use -n instead of -A"
                     );
-                return PrintOne(services, format, await diagnoser.DiagnoseAsync(key, cancellationToken));
+                var diagnosis = await diagnoser.DiagnoseAsync(key, cancellationToken);
+                services.Console.WriteResult(format, diagnosis, () =>
+                    StatusLines.Of(diagnosis, services.Time.GetUtcNow())
+                );
+                return ExitCodeOf(diagnosis.Findings);
             }
         );
         return command;
-    }
-
-    private static int PrintOne(CliServices services, string format, ResourceDiagnosis diagnosis)
-    {
-        if (format == "text")
-            services.Console.Write(StatusLines.Of(diagnosis, services.Time.GetUtcNow()));
-        else
-            services.Console.WriteData(DocumentSerializer.Serialize(format, diagnosis));
-        return ExitCodeOf(diagnosis.Findings);
     }
 
     private static int PrintAll(CliServices services, string format, string? @namespace, List<StatusFinding> findings)
@@ -81,7 +75,7 @@ internal static class StatusCommand
         var code = ExitCodeOf(findings);
         if (format != "text")
         {
-            services.Console.WriteData(DocumentSerializer.Serialize(format, new { Findings = findings }));
+            services.Console.WriteDocument(format, new { Findings = findings });
             return code;
         }
 

@@ -60,10 +60,7 @@ internal sealed class SuspendHandler(CliConsole console, IKubernetesApi api, str
 
     private void Print(SuspensionDocument document, string text)
     {
-        if (format == "text")
-            console.Write(StyledLine.Plain($"{document.Resource} {text}"));
-        else
-            console.WriteData(DocumentSerializer.Serialize(format, document));
+        console.WriteResult(format, document, () => [StyledLine.Plain($"{document.Resource} {text}")]);
     }
 
     /// <summary>The JSON and YAML form of the result. The property names are a stable interface.</summary>

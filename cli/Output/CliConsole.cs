@@ -55,6 +55,19 @@ internal sealed class CliConsole(
     public void WriteData(string text) =>
         output.Write(TerminalText.EscapeDocument(text.EndsWith('\n') ? text : text + "\n"));
 
+    /// <param name="format"><c>json</c> or <c>yaml</c>.</param>
+    public void WriteDocument<T>(string format, T document) =>
+        WriteData(format == "yaml" ? DocumentSerializer.Yaml(document) : DocumentSerializer.Json(document));
+
+    /// <summary>Writes the lines for the formats <c>text</c> and <c>table</c>, and otherwise the document.</summary>
+    public void WriteResult<T>(string format, T document, Func<IEnumerable<StyledLine>> lines)
+    {
+        if (format is "text" or "table")
+            Write(lines());
+        else
+            WriteDocument(format, document);
+    }
+
     public void Note(StyledLine line) => Write(error, _error, line);
 
     public void Note(string text) => Note(StyledLine.Plain(text));

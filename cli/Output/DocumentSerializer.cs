@@ -29,7 +29,4 @@ internal static class DocumentSerializer
     public static string JsonLine<T>(T value) => JsonSerializer.Serialize(value, Compact);
 
     public static string Yaml<T>(T value) => YamlText.Write(JsonSerializer.SerializeToElement(value, Compact));
-
-    /// <param name="format"><c>json</c> or <c>yaml</c>.</param>
-    public static string Serialize<T>(string format, T value) => format == "yaml" ? Yaml(value) : Json(value);
 }

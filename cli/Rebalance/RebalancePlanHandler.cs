@@ -1,4 +1,3 @@
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -25,12 +24,9 @@ internal sealed class RebalancePlanHandler(CliServices services)
         var placement = PlacementReader.Read(view);
         RebalanceOptions.CheckBrokers(request, [.. placement.Brokers.Select(broker => broker.Id)]);
         var plan = Balancer.Plan(placement, request, BalanceTolerance.Default);
-        if (format == "text")
-            services.Console.Write(RebalanceLines.Of(placement, plan));
-        else
-            services.Console.WriteData(
-                DocumentSerializer.Serialize(format, RebalanceDocument.Of(cluster, placement, plan))
-            );
+        services.Console.WriteResult(format, RebalanceDocument.Of(cluster, placement, plan), () =>
+            RebalanceLines.Of(placement, plan)
+        );
         foreach (var topic in plan.Blocked)
             services.Console.Warn($"the rebalance is blocked by topic {topic}");
         services.Console.Note(RebalanceLines.Summary(plan));

@@ -53,7 +53,7 @@ internal static class RebalanceStatusCommand
         {
             var cluster = ResourceKinds.ResourceOf(live.Key);
             var document = new StatusDocument(cluster, isInProgress, request, state.Name, state.Message);
-            console.WriteData(DocumentSerializer.Serialize(format, document));
+            console.WriteDocument(format, document);
             return isInProgress ? ExitCode.Findings : ExitCode.Success;
         }
 

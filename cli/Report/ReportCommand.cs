@@ -163,7 +163,7 @@ internal static class ReportCommand
         else if (format == "csv")
             console.WriteData(listsAllTopics ? ReportOutput.TopicsAsCsv(report) : ReportOutput.TeamsAsCsv(report));
         else
-            console.WriteData(DocumentSerializer.Serialize(format, new { clusters = report }));
+            console.WriteDocument(format, new { clusters = report });
 
         foreach (var usage in report.Where(usage => usage.Problem is not null))
             console.Warn($"some values of {usage.Cluster} are unknown: {usage.Problem}");
