@@ -47,10 +47,9 @@ internal static class BackupCancelCommand
                 using var backup = await options.OpenForRestoreAsync(parsed, services, cancellationToken);
                 var journal = new RestoreJournal(backup.Repository, id);
                 if (await journal.ReadReportAsync(cancellationToken) is not null)
-                    return NothingToCancel(services, $"restore {id} has completed, so it cannot be canceled");
+                    return services.Console.Fail($"restore {id} has completed, so it cannot be canceled");
                 if (await journal.ReadPlanAsync(cancellationToken) is null)
-                    return NothingToCancel(
-                        services,
+                    return services.Console.Fail(
                         $"{backup.Repository.Location} has no unfinished restore {id}; "
                             + "if it used --journal, pass the same location"
                     );
@@ -76,11 +75,5 @@ internal static class BackupCancelCommand
             }
         );
         return command;
-    }
-
-    private static int NothingToCancel(CliServices services, string message)
-    {
-        services.Console.NoteError(message);
-        return ExitCode.Findings;
     }
 }

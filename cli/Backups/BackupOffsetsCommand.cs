@@ -35,13 +35,10 @@ internal static class BackupOffsetsCommand
                 using var backup = await options.OpenForRestoreAsync(parsed, services, cancellationToken);
                 var journal = new RestoreJournal(backup.Repository, id);
                 if (await journal.ReadReportAsync(cancellationToken) is null)
-                {
-                    services.Console.NoteError(
+                    return services.Console.Fail(
                         $"{backup.Repository.Location} has no completed restore {id}; "
                             + "if it used --journal, pass the same location"
                     );
-                    return ExitCode.Findings;
-                }
 
                 await journal.ReadOffsetsAsync(map => Write(services.Console, map), cancellationToken);
                 return ExitCode.Success;

@@ -64,16 +64,10 @@ internal static class AuditShowCommand
             .ToList();
         if (matches is not [var change])
         {
-            console.Note(
-                StyledLine.Of(
-                    ("error: ", Tone.Error),
-                    (
-                        matches.Count == 0
-                            ? $"no change id starts with {id}; run 'gitopskafka audit list' to list the changes"
-                            : $"{matches.Count} change ids start with {id}; use a longer prefix:",
-                        Tone.Plain
-                    )
-                )
+            console.NoteError(
+                matches.Count == 0
+                    ? $"no change id starts with {id}; run 'gitopskafka audit list' to list the changes"
+                    : $"{matches.Count} change ids start with {id}; use a longer prefix:"
             );
             foreach (var candidate in matches.Take(10))
                 console.Note($"  {candidate.History.ChangeId} {candidate.History.Resource}");

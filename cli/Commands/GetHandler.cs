@@ -46,10 +46,7 @@ internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRe
             await WarnIfOwnRepositoryIsSuspendedAsync(cancellationToken);
         var missing = request.Names.Where(name => !found.Exists(name.Matches)).ToList();
         foreach (var name in missing)
-        {
-            var message = $"{name} not found in namespace {request.Namespace}";
-            Console.Note(StyledLine.Of(("error: ", Tone.Error), (message, Tone.Plain)));
-        }
+            Console.NoteError($"{name} not found in namespace {request.Namespace}");
 
         return missing.Count == 0 ? ExitCode.Success : ExitCode.Findings;
     }

@@ -41,15 +41,7 @@ internal static class RulesCommand
             .All.Where(rule => id is null || rule.Id.Equals(id, StringComparison.OrdinalIgnoreCase))
             .ToList();
         if (rules.Count == 0)
-        {
-            console.Note(
-                StyledLine.Of(
-                    ("error: ", Tone.Error),
-                    ($"rule {id} not found; run 'gitopskafka rules' to list the rules", Tone.Plain)
-                )
-            );
-            return ExitCode.Findings;
-        }
+            return console.Fail($"rule {id} not found; run 'gitopskafka rules' to list the rules");
 
         console.WriteResult(format, rules, () => id is null ? Table(rules) : rules.SelectMany(Explain));
         return ExitCode.Success;

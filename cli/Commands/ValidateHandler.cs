@@ -18,7 +18,7 @@ internal sealed class ValidateHandler(CliServices services)
         foreach (var line in request.IsVerbose ? ProblemLines.Skipped(report.Files) : [])
             services.Console.Note(line);
         foreach (var path in unreadable)
-            services.Console.Note(StyledLine.Of(("error: ", Tone.Error), (path, Tone.Plain)));
+            services.Console.NoteError(path);
         services.Console.Note(report.Summary);
         return !unreadable.IsEmpty ? ExitCode.Error
             : report.Errors > 0 ? ExitCode.Findings

@@ -131,8 +131,7 @@ internal static class DemoCommand
         }
         catch (DemoFailedException failure)
         {
-            console.NoteError(failure.Message);
-            return ExitCode.Findings;
+            return console.Fail(failure.Message);
         }
         finally
         {

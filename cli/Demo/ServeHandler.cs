@@ -38,8 +38,7 @@ internal sealed class ServeHandler(CliServices services)
         }
         catch (DemoFailedException failure)
         {
-            services.Console.NoteError(failure.Message);
-            return ExitCode.Findings;
+            return services.Console.Fail(failure.Message);
         }
     }
 

@@ -47,8 +47,7 @@ internal static class DocsCommand
             var remedy = WordSuggestion.FindClosest(Path.GetFileNameWithoutExtension(parts[0]), names) is { } closest
                 ? $"did you mean {closest}?"
                 : $"run '{services.ProgramName} docs' for the table of contents";
-            services.Console.NoteError($"page {link} not found; {remedy}");
-            return ExitCode.Findings;
+            return services.Console.Fail($"page {link} not found; {remedy}");
         }
 
         if (parts is [_, { Length: > 0 } anchor])
@@ -66,8 +65,7 @@ internal static class DocsCommand
             var remedy = WordSuggestion.FindClosest(anchor, sections.Select(section => section.Anchor)) is { } closest
                 ? $"did you mean {closest}?"
                 : "omit the section to print the whole page";
-            console.NoteError($"section {anchor} not found in {page}; {remedy}");
-            return ExitCode.Findings;
+            return console.Fail($"section {anchor} not found in {page}; {remedy}");
         }
 
         console.WriteData(found.Text);

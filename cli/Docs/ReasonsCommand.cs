@@ -53,8 +53,7 @@ internal static class ReasonsCommand
             var remedy = WordSuggestion.FindClosest(name, Names()) is { } closest
                 ? $"did you mean {closest}?"
                 : $"run '{services.ProgramName} reasons' to list the reasons";
-            console.NoteError($"reason {name} not found; {remedy}");
-            return ExitCode.Findings;
+            return console.Fail($"reason {name} not found; {remedy}");
         }
 
         if (format != "table")

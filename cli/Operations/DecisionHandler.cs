@@ -124,9 +124,5 @@ internal sealed class DecisionHandler(CliServices services, IKubernetesApi api, 
         return ExitCode.Success;
     }
 
-    private int Fail(string text)
-    {
-        services.Console.NoteError($"operation {key.Namespace}/{key.Name} {text}");
-        return ExitCode.Findings;
-    }
+    private int Fail(string text) => services.Console.Fail($"operation {key.Namespace}/{key.Name} {text}");
 }

@@ -25,15 +25,19 @@ internal sealed class ResourceApprover(CliServices services, IKubernetesApi api,
     public async Task<int> ApproveAsync(ResourceKey key, string? reviewed, CancellationToken cancellationToken)
     {
         if (await api.GetAsync(ResourceKinds.ObjectOf(key), cancellationToken) is not { } live)
-            return Fail(ResourceArguments.NotFound(key));
+            return services.Console.Fail(ResourceArguments.NotFound(key));
         if (FindResult(live) is not { } result)
         {
             var isDelayed = DeletionDelays.HasStarted(live);
-            return Fail($"{key} waits for no approval" + (isDelayed ? "; to skip its deletion delay, add --now" : ""));
+            return services.Console.Fail(
+                $"{key} waits for no approval" + (isDelayed ? "; to skip its deletion delay, add --now" : "")
+            );
         }
 
         if (reviewed is not null && NeededApproval.Of(live)?.Result != reviewed)
-            return Fail($"{key} now waits for the approval of {result}; review it with 'gitopskafka status'");
+            return services.Console.Fail(
+                $"{key} now waits for the approval of {result}; review it with 'gitopskafka status'"
+            );
         Print([await AnnotateAsync(live, result, cancellationToken)]);
         return ExitCode.Success;
     }
@@ -52,7 +56,9 @@ internal sealed class ResourceApprover(CliServices services, IKubernetesApi api,
         }
 
         if (approved.Count == 0)
-            return Fail($"no change of commit {sha} waits for an approval; see 'gitopskafka status -A'");
+            return services.Console.Fail(
+                $"no change of commit {sha} waits for an approval; see 'gitopskafka status -A'"
+            );
         Print(approved);
         return ExitCode.Success;
     }
@@ -112,12 +118,6 @@ internal sealed class ResourceApprover(CliServices services, IKubernetesApi api,
         services.Console.Note(
             "the running reconciler applies what you have approved; follow it with 'gitopskafka status'"
         );
-    }
-
-    private int Fail(string text)
-    {
-        services.Console.NoteError(text);
-        return ExitCode.Findings;
     }
 
     /// <param name="Message">The message with which the change has waited.</param>

@@ -13,10 +13,7 @@ internal sealed class SuspendHandler(CliConsole console, IKubernetesApi api, str
     public async Task<int> RunAsync(ResourceKey key, bool shouldSuspend, CancellationToken cancellationToken)
     {
         if (await new ResourceLocator(api).FindAsync(key, cancellationToken) is not { } live)
-        {
-            console.NoteError(ResourceArguments.NotFound(key));
-            return ExitCode.Findings;
-        }
+            return console.Fail(ResourceArguments.NotFound(key));
 
         return shouldSuspend ? await SuspendAsync(live, cancellationToken) : await ResumeAsync(live, cancellationToken);
     }
@@ -46,12 +43,11 @@ internal sealed class SuspendHandler(CliConsole console, IKubernetesApi api, str
         }
 
         Print(new SuspensionDocument(live.Key, true, isChanged), "is still suspended");
-        console.NoteError(
+        return console.Fail(
             isInGit
                 ? $"the manifest in Git has the annotation {MetadataKeys.Suspend}; remove it in a commit"
                 : "spec.suspend is true; set it to false in the manifest of the source"
         );
-        return ExitCode.Findings;
     }
 
     /// <param name="value">Null to remove the annotation.</param>

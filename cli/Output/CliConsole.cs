@@ -74,6 +74,13 @@ internal sealed class CliConsole(
 
     public void NoteError(string text) => Note(StyledLine.Of(("error: ", Tone.Error), (text, Tone.Plain)));
 
+    /// <summary>Prints an error, and returns <see cref="ExitCode.Findings"/>.</summary>
+    public int Fail(string text)
+    {
+        NoteError(text);
+        return ExitCode.Findings;
+    }
+
     void IInstallReporter.Report(string text) => Write(StyledLine.Plain(text));
 
     void IInstallReporter.ReportSuccess(string text) => Write(StyledLine.Of((text, Tone.Success)));
