@@ -47,7 +47,9 @@ internal sealed class AuditFilterOptions(Command command)
     public AuditLogFilter Read(ParseResult parsed, TimeProvider time)
     {
         var @namespace = parsed.GetValue(_allNamespaces) ? null : parsed.GetValue(_namespace);
-        var since = parsed.GetValue(_since) is { } when ? ParseSince(when, time.GetUtcNow()) : (DateTimeOffset?)null;
+        var since = parsed.GetValue(_since) is { } when
+            ? ParseTime(_since.Name, when, time.GetUtcNow())
+            : (DateTimeOffset?)null;
         var resource = parsed.GetValue(_resource) is { } text ? ParseResource("--resource", text, @namespace) : null;
         return new AuditLogFilter(since, resource, parsed.GetValue(_commit))
         {
@@ -57,10 +59,10 @@ internal sealed class AuditFilterOptions(Command command)
         };
     }
 
-    private static DateTimeOffset ParseSince(string text, DateTimeOffset now) =>
+    public static DateTimeOffset ParseTime(string flag, string text, DateTimeOffset now) =>
         Durations.TryParse(text, now)
         ?? throw new CommandException(
-            $"--since {text}: expected a duration such as 15m or 7d, or a timestamp such as 2026-03-01T12:00:00Z"
+            $"{flag} {text}: expected a duration such as 15m or 7d, or a timestamp such as 2026-03-01T12:00:00Z"
         );
 
     /// <param name="label">The name of the flag or argument, for the error message.</param>

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using GitOpsKafka.Cli.Audit;
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries.Audit;
 
@@ -38,26 +37,17 @@ internal static class AuditExportCommand
             async (parsed, cancellationToken) =>
             {
                 using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
-                return await RunAsync(services.Console, auditLog.Source, cancellationToken);
+                var count = 0;
+                await foreach (var record in auditLog.Source.ReadSnapshotAsync(cancellationToken))
+                {
+                    services.Console.WriteData(FileAuditLogSource.FormatLine(record));
+                    count++;
+                }
+
+                services.Console.Note($"exported {Print.Count(count, "record")}");
+                return ExitCode.Success;
             }
         );
         return command;
-    }
-
-    private static async Task<int> RunAsync(
-        CliConsole console,
-        IAuditLogSource auditLog,
-        CancellationToken cancellationToken
-    )
-    {
-        var count = 0;
-        await foreach (var record in auditLog.ReadSnapshotAsync(cancellationToken))
-        {
-            console.WriteData(FileAuditLogSource.FormatLine(record));
-            count++;
-        }
-
-        console.Note($"exported {Print.Count(count, "record")}");
-        return ExitCode.Success;
     }
 }

@@ -42,38 +42,22 @@ internal static class AuditFollowCommand
             {
                 var entryFilter = filter.Read(parsed, services.Time);
                 using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
-                return await RunAsync(
-                    services.Console,
-                    auditLog.Source,
-                    entryFilter,
-                    parsed.GetRequiredValue(output),
-                    cancellationToken
-                );
+                var format = parsed.GetRequiredValue(output);
+                await foreach (var record in auditLog.Source.FollowAsync(entryFilter.Since, cancellationToken))
+                {
+                    if (EventCodec.Decode(record.Bytes) is DecodedEvent.Known known)
+                        Print(services.Console, new AuditLogEntry(record, known.Envelope), entryFilter, format);
+                    else
+                        services.Console.Warn(
+                            $"skipped the record at partition {record.Partition} offset {record.Offset}: "
+                                + "this version does not recognize it as an event"
+                        );
+                }
+
+                return ExitCode.Success;
             }
         );
         return command;
-    }
-
-    private static async Task<int> RunAsync(
-        CliConsole console,
-        IAuditLogSource auditLog,
-        AuditLogFilter filter,
-        string format,
-        CancellationToken cancellationToken
-    )
-    {
-        await foreach (var record in auditLog.FollowAsync(filter.Since, cancellationToken))
-        {
-            if (EventCodec.Decode(record.Bytes) is DecodedEvent.Known known)
-                Print(console, new AuditLogEntry(record, known.Envelope), filter, format);
-            else
-                console.Warn(
-                    $"skipped the record at partition {record.Partition} offset {record.Offset}: "
-                        + "this version does not recognize it as an event"
-                );
-        }
-
-        return ExitCode.Success;
     }
 
     private static void Print(CliConsole console, AuditLogEntry entry, AuditLogFilter filter, string format)

@@ -37,45 +37,31 @@ internal static class AuditShowCommand
             async (parsed, cancellationToken) =>
             {
                 using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
-                return await RunAsync(
-                    services.Console,
-                    auditLog.Source,
-                    parsed.GetRequiredValue(id),
-                    parsed.GetRequiredValue(output),
-                    cancellationToken
+                var prefix = parsed.GetRequiredValue(id);
+                var contents = await AuditLogContents.ReadAsync(auditLog.Source, null, cancellationToken);
+                var matches = contents
+                    .Changes()
+                    .Where(change => change.History.ChangeId.StartsWith(prefix, StringComparison.OrdinalIgnoreCase))
+                    .ToList();
+                if (matches is not [var change])
+                {
+                    services.Console.NoteError(
+                        matches.Count == 0
+                            ? $"no change id starts with {prefix}; run 'gitopskafka audit list' to list the changes"
+                            : $"{matches.Count} change ids start with {prefix}; use a longer prefix:"
+                    );
+                    foreach (var candidate in matches.Take(10))
+                        services.Console.Note($"  {candidate.History.ChangeId} {candidate.History.Resource}");
+                    return ExitCode.Findings;
+                }
+
+                var events = contents.EventsOf(change.History.ChangeId).ToList();
+                services.Console.WriteResult(parsed.GetRequiredValue(output), ChangeDocument.Of(change, events), () =>
+                    ChangeLines.Of(change, events)
                 );
+                return ExitCode.Success;
             }
         );
         return command;
-    }
-
-    private static async Task<int> RunAsync(
-        CliConsole console,
-        IAuditLogSource auditLog,
-        string id,
-        string format,
-        CancellationToken cancellationToken
-    )
-    {
-        var contents = await AuditLogContents.ReadAsync(auditLog, null, cancellationToken);
-        var matches = contents
-            .Changes()
-            .Where(change => change.History.ChangeId.StartsWith(id, StringComparison.OrdinalIgnoreCase))
-            .ToList();
-        if (matches is not [var change])
-        {
-            console.NoteError(
-                matches.Count == 0
-                    ? $"no change id starts with {id}; run 'gitopskafka audit list' to list the changes"
-                    : $"{matches.Count} change ids start with {id}; use a longer prefix:"
-            );
-            foreach (var candidate in matches.Take(10))
-                console.Note($"  {candidate.History.ChangeId} {candidate.History.Resource}");
-            return ExitCode.Findings;
-        }
-
-        var events = contents.EventsOf(change.History.ChangeId).ToList();
-        console.WriteResult(format, ChangeDocument.Of(change, events), () => ChangeLines.Of(change, events));
-        return ExitCode.Success;
     }
 }

@@ -67,10 +67,7 @@ internal static class AuditStateCommand
     {
         if (text is null)
             return now;
-        var time = Durations.TryParse(text, now)
-            ?? throw new CommandException(
-                $"--at {text}: expected a duration such as 15m or 7d, or a timestamp such as 2026-03-01T12:00:00Z"
-            );
+        var time = AuditFilterOptions.ParseTime("--at", text, now);
         if (time > now)
             throw new CommandException($"--at {text}: the time is in the future; omit --at for the current state");
         return time.ToUniversalTime();

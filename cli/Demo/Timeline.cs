@@ -60,7 +60,7 @@ internal sealed class Timeline(CliConsole console, TimeProvider time) : IDemoTim
     /// <summary>Prints the table of <c>audit list</c> without its first and last columns.</summary>
     public void WriteChanges(IEnumerable<ChangeSummary> changes)
     {
-        foreach (var row in ChangeTable.Lines(changes))
+        foreach (var row in ChangeTable.Lines(changes, rejections: []))
             Write(new StyledLine(row.Parts[1..^1]).ToString());
     }
 

@@ -12,23 +12,18 @@ internal static class ChangeTable
     /// <summary>The request of a change can be missing, because retention has deleted it.</summary>
     private const string Unknown = "unknown";
 
-    public static IEnumerable<StyledLine> Lines(IEnumerable<ChangeSummary> changes) => Format(changes.Select(Row));
-
     /// <summary>Formats the changes and the rejections as one table, oldest first.</summary>
     public static IEnumerable<StyledLine> Lines(
         IEnumerable<ChangeSummary> changes,
         IEnumerable<RejectionSummary> rejections
-    ) =>
-        Format(
-            changes
-                .Select(change => (change.Time, Cells: Row(change)))
-                .Concat(rejections.Select(rejection => (rejection.Time, Cells: RejectionRow(rejection))))
-                .OrderBy(row => row.Time)
-                .Select(row => row.Cells)
-        );
-
-    private static IEnumerable<StyledLine> Format(IEnumerable<ImmutableArray<StyledText>> rows) =>
-        new TextTable(
+    )
+    {
+        var rows = changes
+            .Select(change => (change.Time, Cells: Row(change)))
+            .Concat(rejections.Select(rejection => (rejection.Time, Cells: RejectionRow(rejection))))
+            .OrderBy(row => row.Time)
+            .Select(row => row.Cells);
+        return new TextTable(
             "Time",
             "Change",
             "Resource",
@@ -39,6 +34,7 @@ internal static class ChangeTable
             "Duration",
             "Message"
         ).Lines([.. rows]);
+    }
 
     private static ImmutableArray<StyledText> RejectionRow(RejectionSummary rejection) =>
         [
