@@ -15,21 +15,7 @@ internal static class RuleCatalog
     private const string SeeManifestLimits = "See 'gitopskafka docs limits.md#manifests'.";
 
     public static ImmutableArray<RuleInfo> All { get; } =
-    [
-        .. RuleSet.All,
-        .. Yaml(),
-        .. Schema(),
-        .. Git(),
-        .. Certificates(),
-        Scale(),
-        WorkerMetadata(),
-        Namespaces(),
-        Definitions(),
-        Claims(),
-        CaKeys(),
-        ManualAdditions(),
-        RunningRecords(),
-    ];
+    [.. RuleSet.All, .. Yaml(), .. Schema(), .. Git(), .. Certificates(), .. Admission()];
 
     private static RuleInfo[] Yaml() =>
         [
@@ -312,61 +298,49 @@ internal static class RuleCatalog
             ),
         ];
 
-    private static RuleInfo WorkerMetadata() =>
-        Error(
-            "GEN-147",
-            "Only workers and administrators write the annotations, labels, field managers and records of workers",
-            "They record what was checked and applied, so the webhook does not accept them from other users."
-        );
-
-    private static RuleInfo Namespaces() =>
-        Error(
-            "GEN-187",
-            "A namespace with retained Kafka volumes cannot be deleted",
-            "Kubernetes deletes the PVCs of a namespace regardless of the reclaim policy and deletion protection."
-        );
-
-    private static RuleInfo Definitions() =>
-        Error(
-            "GEN-188",
-            "A CRD of GitOpsKafka cannot be deleted while any of its resources exist",
-            "Kubernetes deletes every resource of a CRD regardless of approvals and deletion protection."
-        );
-
-    private static RuleInfo Claims() =>
-        Error(
-            "GEN-189",
-            "The PVC of a cluster's node is deleted only with an approval",
-            "The node loses its data at its next restart, and no other node may have a copy."
-        );
-
-    private static RuleInfo CaKeys() =>
-        Error(
-            "GEN-190",
-            "The Secret with the key of a cluster's CA is deleted only with an approval",
-            "Without the key, the cluster gets a new CA, and clients that trust only the old one lose access."
-        );
-
-    private static RuleInfo ManualAdditions() =>
-        Error(
-            "GEN-191",
-            "kubectl sets no field that the manifest in Git omits",
-            "Changes are planned from the manifest, so the resource would show a setting that no server has."
-        );
-
-    private static RuleInfo RunningRecords() =>
-        Error(
-            "GEN-195",
-            "The record of a running operation is deleted only with an approval",
-            "Without its record, an operation such as a node replacement stops halfway."
-        );
-
-    private static RuleInfo Scale() =>
-        Error(
-            "GEN-12",
-            "Scale requests follow the rules for replicas",
-            "The webhook validates kubectl scale and autoscalers as it validates an edit of the replicas field."
-        );
+    private static RuleInfo[] Admission() =>
+        [
+            Error(
+                "GEN-12",
+                "Scale requests follow the rules for replicas",
+                "The webhook validates kubectl scale and autoscalers as it validates an edit of the replicas field."
+            ),
+            Error(
+                "GEN-147",
+                "Only workers and administrators write the annotations, labels, field managers and records of workers",
+                "They record what was checked and applied, so the webhook does not accept them from other users."
+            ),
+            Error(
+                "GEN-187",
+                "A namespace with retained Kafka volumes cannot be deleted",
+                "Kubernetes deletes the PVCs of a namespace regardless of the reclaim policy and deletion protection."
+            ),
+            Error(
+                "GEN-188",
+                "A CRD of GitOpsKafka cannot be deleted while any of its resources exist",
+                "Kubernetes deletes every resource of a CRD regardless of approvals and deletion protection."
+            ),
+            Error(
+                "GEN-189",
+                "The PVC of a cluster's node is deleted only with an approval",
+                "The node loses its data at its next restart, and no other node may have a copy."
+            ),
+            Error(
+                "GEN-190",
+                "The Secret with the key of a cluster's CA is deleted only with an approval",
+                "Without the key, the cluster gets a new CA, and clients that trust only the old one lose access."
+            ),
+            Error(
+                "GEN-191",
+                "kubectl sets no field that the manifest in Git omits",
+                "Changes are planned from the manifest, so the resource would show a setting that no server has."
+            ),
+            Error(
+                "GEN-195",
+                "The record of a running operation is deleted only with an approval",
+                "Without its record, an operation such as a node replacement stops halfway."
+            ),
+        ];
 
     private static RuleInfo Error(string id, string title, string rationale) =>
         new(id, Severity.Deny, [], RuleMoment.State, title, rationale);
