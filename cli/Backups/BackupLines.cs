@@ -9,8 +9,6 @@ namespace GitOpsKafka.Cli.Backups;
 /// <summary>Formats the results of <c>backup list</c> and <c>backup verify</c> as text. Pure.</summary>
 internal static class BackupLines
 {
-    private const int MaxTopicsInLine = 10;
-
     public static IEnumerable<StyledLine> Checkpoints(IEnumerable<ListedCheckpoint> checkpoints) =>
         new TextTable(
             "Checkpoint",
@@ -43,9 +41,7 @@ internal static class BackupLines
 
     public static StyledLine Finding(BackupFinding finding)
     {
-        var topics = string.Join(", ", finding.Topics.Take(MaxTopicsInLine));
-        if (finding.Topics.Count > MaxTopicsInLine)
-            topics += $" and {finding.Topics.Count - MaxTopicsInLine} more";
+        var topics = PlanBackups.List(finding.Topics);
         return StyledLine.Of(
             ($"{finding.Key} {finding.Problem}", Tone.Error),
             (topics.Length == 0 ? "" : $"; it affects {topics}", Tone.Plain)

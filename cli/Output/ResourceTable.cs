@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries;
+using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Cli.Output;
@@ -10,26 +11,16 @@ namespace GitOpsKafka.Cli.Output;
 /// Formats the live resources of one kind as a table: the columns that kubectl shows, followed by the state and its
 /// message.
 /// </summary>
-internal sealed class ResourceTable
+internal sealed class ResourceTable(ResourceKind kind, bool hasNamespace, bool isWide, TimeProvider time)
 {
-    private readonly ResourceKind _kind;
-    private readonly bool _hasNamespace;
-    private readonly bool _isWide;
-    private readonly TimeProvider _time;
-    private readonly TextTable _table;
-
-    public ResourceTable(ResourceKind kind, bool hasNamespace, bool isWide, TimeProvider time)
-    {
-        (_kind, _hasNamespace, _isWide, _time) = (kind, hasNamespace, isWide, time);
-        _table = new TextTable([
-            .. hasNamespace ? ["Namespace"] : Array.Empty<string>(),
-            "Name",
-            .. kind.Columns.Select(column => column.Name),
-            .. isWide ? ["Source", "Commit", "Change"] : Array.Empty<string>(),
-            "State",
-            "Message",
-        ]);
-    }
+    private readonly TextTable _table = new([
+        .. hasNamespace ? ["Namespace"] : Array.Empty<string>(),
+        "Name",
+        .. kind.Columns.Select(column => column.Name),
+        .. isWide ? ["Source", "Commit", "Change"] : Array.Empty<string>(),
+        "State",
+        "Message",
+    ]);
 
     public IEnumerable<StyledLine> Lines(IEnumerable<KubeObject> objects) => _table.Lines([.. objects.Select(Cells)]);
 
@@ -46,10 +37,10 @@ internal sealed class ResourceTable
         var state = ResourceState.Of(live);
         return
         [
-            .. _hasNamespace ? [live.Key.Namespace] : Array.Empty<StyledText>(),
+            .. hasNamespace ? [live.Key.Namespace] : Array.Empty<StyledText>(),
             live.Key.Name,
-            .. _kind.Columns.Select(column => (StyledText)Column(live, column)),
-            .. _isWide ? OriginCells(live) : [],
+            .. kind.Columns.Select(column => (StyledText)Column(live, column)),
+            .. isWide ? OriginCells(live) : [],
             new StyledText(state.Name, state.Level.ToTone()),
             state.Message,
         ];
@@ -59,8 +50,8 @@ internal sealed class ResourceTable
         (column.Type, ColumnPath.Read(live.Json, column.JsonPath)) switch
         {
             (_, "") => "<none>",
-            ("date", var text) => DateTimeOffset.TryParse(text, out var time)
-                ? Durations.Format(_time.GetUtcNow() - time)
+            ("date", var text) => DateTimeOffset.TryParse(text, out var since)
+                ? Durations.Format(time.GetUtcNow() - since)
                 : text,
             (_, var text) => text,
         };
@@ -72,8 +63,5 @@ internal sealed class ResourceTable
             ShortHash(live.Annotation(MetadataKeys.Change)),
         ];
 
-    private static string ShortHash(string? hash) =>
-        hash is null ? "<none>"
-        : hash.Length > 8 ? hash[..8]
-        : hash;
+    private static string ShortHash(string? hash) => EventText.ShortId(hash ?? "<none>");
 }

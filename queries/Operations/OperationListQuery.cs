@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Lists;
+using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Queries.Operations;
 
@@ -29,12 +30,8 @@ public sealed class OperationListQuery(WatchCaches caches)
             && item.BelongsTo(request.Namespace)
             && request.MatchesSearch(item.Name, item.Resource.Name, item.Description)
         );
-        var namespaces = visible.Select(item => item.Resource.Namespace).Distinct(StringComparer.Ordinal);
-        return new OperationList(
-            request.PageOf(matches),
-            [.. namespaces.Order(StringComparer.Ordinal)],
-            ProblemOf(cache)
-        );
+        var namespaces = ResourceFacets.ValuesOf(visible.Select(item => item.Resource.Namespace));
+        return new OperationList(request.PageOf(matches), namespaces, ProblemOf(cache));
     }
 
     private static DataSourceProblem? ProblemOf(WatchCache? cache) =>

@@ -3,6 +3,7 @@ using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Lists;
+using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Queries.Overview;
 
@@ -46,12 +47,7 @@ public sealed class AttentionQuery(AttentionScanner scanner, AuditIndex audit, T
         return new AttentionView(
             (request with { PageSize = PageSize }).PageOf(matching),
             [.. ProblemTypes.Select(each => new AttentionCount(each, items.Count(item => item.Type == each)))],
-            [
-                .. items
-                    .Select(item => item.Resource.Namespace)
-                    .Distinct(StringComparer.Ordinal)
-                    .Order(StringComparer.Ordinal),
-            ],
+            ResourceFacets.ValuesOf(items.Select(item => item.Resource.Namespace)),
             new Slice<AttentionItem>([.. inProgress.Take(MaxInProgress)], inProgress.Count),
             audit.Changes(viewer, reverted, 0, MaxRevertedChanges),
             audit.Events(viewer, undeclared, 0, MaxUndeclaredChanges),
