@@ -1,3 +1,4 @@
+using Confluent.Kafka;
 using GitOpsKafka.Adapters.PortForwarding;
 
 namespace GitOpsKafka.Queries.Audit;
@@ -16,4 +17,14 @@ public sealed record EventTopicTarget(
 
     /// <summary>Reads the properties again, whose credentials may have changed; null if they cannot change.</summary>
     public Func<IReadOnlyDictionary<string, string>>? ReadCurrentProperties { get; init; }
+
+    internal AuditLogException NotFound() =>
+        new(AuditLogFailure.TopicNotFound, $"topic {Topic} not found at {Bootstrap}");
+
+    internal AuditLogException Unreadable(KafkaException failure) =>
+        new(
+            AuditLogFailure.TopicUnreadable,
+            $"failed to read topic {Topic} at {Bootstrap}: {failure.Error.Reason}",
+            failure
+        );
 }

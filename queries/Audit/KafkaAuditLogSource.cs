@@ -97,20 +97,11 @@ public sealed class KafkaAuditLogSource(AuditLogReader reader, EventTopicTarget 
         try
         {
             var endOffsets = await reader.GetEndOffsetsAsync(cancellationToken);
-            return endOffsets.IsEmpty
-                ? throw new AuditLogException(
-                    AuditLogFailure.TopicNotFound,
-                    $"topic {target.Topic} not found at {target.Bootstrap}"
-                )
-                : endOffsets;
+            return endOffsets.IsEmpty ? throw target.NotFound() : endOffsets;
         }
         catch (KafkaException failure)
         {
-            throw new AuditLogException(
-                AuditLogFailure.TopicUnreadable,
-                $"failed to read topic {target.Topic} at {target.Bootstrap}: {failure.Error.Reason}",
-                failure
-            );
+            throw target.Unreadable(failure);
         }
     }
 }

@@ -55,17 +55,10 @@ internal sealed class KafkaEventTopicConnector(AuditIndexOptions options, ILogge
             }
             catch (KafkaException failure)
             {
-                throw new AuditLogException(
-                    AuditLogFailure.TopicUnreadable,
-                    $"failed to read topic {target.Topic} at {target.Bootstrap}: {failure.Error.Reason}",
-                    failure
-                );
+                throw target.Unreadable(failure);
             }
 
-            throw new AuditLogException(
-                AuditLogFailure.TopicNotFound,
-                $"topic {target.Topic} not found at {target.Bootstrap}"
-            );
+            throw target.NotFound();
         }
 
         public IAsyncEnumerable<AuditLogRecord> ReadAsync(
