@@ -48,66 +48,50 @@ internal static class AuditListCommand
         var output = command.AddOutput("table", "json", "yaml", "name");
         var filter = new AuditFilterOptions(command);
         var log = new AuditLogOpener(command, logOptions);
-        command.SetAction(
-            async (parsed, cancellationToken) =>
-            {
-                if (parsed.GetValue(rejected) && (parsed.GetValue(open) || parsed.GetValue(output) == "name"))
-                    throw new CommandException(
-                        "--include-rejected cannot be used with --open or -o name, because a rejection is not a change"
-                    );
-                var entryFilter = filter.Read(parsed, services.Time);
-                using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
-                return await RunAsync(
-                    services.Console,
-                    auditLog.Source,
-                    entryFilter,
-                    parsed.GetValue(open),
-                    parsed.GetValue(rejected),
-                    parsed.GetRequiredValue(output),
-                    cancellationToken
-                );
-            }
-        );
+        command.SetAction(RunAsync);
         return command;
-    }
 
-    private static async Task<int> RunAsync(
-        CliConsole console,
-        IAuditLogSource auditLog,
-        AuditLogFilter filter,
-        bool isOpenOnly,
-        bool includesRejected,
-        string format,
-        CancellationToken cancellationToken
-    )
-    {
-        var contents = await AuditLogContents.ReadAsync(auditLog, filter.Since, cancellationToken);
-        if (filter.Since is not null)
+        async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
         {
-            // The commit of a change is unknown until its request has been read.
-            var anyCommit = filter with { Commit = null };
-            contents = await contents.WithRequestsAsync(auditLog, anyCommit.Matches, cancellationToken);
-        }
+            var includesRejected = parsed.GetValue(rejected);
+            if (includesRejected && (parsed.GetValue(open) || parsed.GetValue(output) == "name"))
+                throw new CommandException(
+                    "--include-rejected cannot be used with --open or -o name, because a rejection is not a change"
+                );
+            var entryFilter = filter.Read(parsed, services.Time);
+            using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
+            var contents = await AuditLogContents.ReadAsync(auditLog.Source, entryFilter.Since, cancellationToken);
+            if (entryFilter.Since is not null)
+            {
+                // The commit of a change is unknown until its request has been read.
+                var anyCommit = entryFilter with { Commit = null };
+                contents = await contents.WithRequestsAsync(auditLog.Source, anyCommit.Matches, cancellationToken);
+            }
 
-        var changes = contents
-            .Changes()
-            .Where(change => filter.Matches(change) && (!isOpenOnly || change.IsOpen))
-            .ToList();
-        var rejections = includesRejected ? RejectionSummary.In(contents.Entries).Where(filter.Matches).ToList() : [];
-        if (format == "table")
-            console.Write(ChangeTable.Lines(changes, rejections));
-        else if (format == "name")
-            console.Write(changes.Select(change => StyledLine.Plain(change.History.ChangeId)));
-        else
-            console.WriteDocument(format, ToDocuments(changes, rejections));
-        if (contents.UnrecognizedRecords > 0)
-            console.Warn(
-                $"skipped {Print.Count(contents.UnrecognizedRecords, "unrecognized record")}; "
-                    + "run 'gitopskafka audit verify' to check for tampering"
-            );
-        var summary = $"{Print.Count(changes.Count, "change")}, {changes.Count(change => change.IsOpen)} open";
-        console.Note(includesRejected ? $"{summary}; {rejections.Count} rejected or denied" : summary);
-        return ExitCode.Success;
+            var changes = contents
+                .Changes()
+                .Where(change => entryFilter.Matches(change) && (!parsed.GetValue(open) || change.IsOpen))
+                .ToList();
+            var rejections = includesRejected
+                ? RejectionSummary.In(contents.Entries).Where(entryFilter.Matches).ToList()
+                : [];
+            var console = services.Console;
+            var format = parsed.GetRequiredValue(output);
+            if (format == "table")
+                console.Write(ChangeTable.Lines(changes, rejections));
+            else if (format == "name")
+                console.Write(changes.Select(change => StyledLine.Plain(change.History.ChangeId)));
+            else
+                console.WriteDocument(format, ToDocuments(changes, rejections));
+            if (contents.UnrecognizedRecords > 0)
+                console.Warn(
+                    $"skipped {Print.Count(contents.UnrecognizedRecords, "unrecognized record")}; "
+                        + "run 'gitopskafka audit verify' to check for tampering"
+                );
+            var summary = $"{Print.Count(changes.Count, "change")}, {changes.Count(change => change.IsOpen)} open";
+            console.Note(includesRejected ? $"{summary}; {rejections.Count} rejected or denied" : summary);
+            return ExitCode.Success;
+        }
     }
 
     private static IEnumerable<object> ToDocuments(List<ChangeSummary> changes, List<RejectionSummary> rejections) =>

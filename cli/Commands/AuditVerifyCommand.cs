@@ -52,73 +52,54 @@ internal static class AuditVerifyCommand
         var output = command.AddOutput("text", "json", "yaml");
         var checkpointOptions = new CheckpointOptions(command);
         var log = new AuditLogOpener(command, logOptions);
-        command.SetAction(
-            async (parsed, cancellationToken) =>
-            {
-                var savedHeads = parsed.GetValue(heads) is { } file
-                    ? await ReadHeadsAsync(services.FullPath(file), cancellationToken)
-                    : [];
-                using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
-                var evidence = await checkpointOptions.ReadAsync(parsed, services, auditLog, cancellationToken);
-                return await RunAsync(
-                    services,
+        command.SetAction(RunAsync);
+        return command;
+
+        async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
+        {
+            var savedHeads = parsed.GetValue(heads) is { } file
+                ? await ReadHeadsAsync(services.FullPath(file), cancellationToken)
+                : [];
+            using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
+            var evidence = await checkpointOptions.ReadAsync(parsed, services, auditLog, cancellationToken);
+            var console = services.Console;
+            var now = services.Time.GetUtcNow();
+            AuditLogReport report;
+            CheckpointResult? checkpoint = null;
+            if (evidence is null)
+                report = await AuditLogVerification.VerifyAsync(auditLog.Source, savedHeads, cancellationToken);
+            else
+                (report, checkpoint) = await CheckpointVerification.VerifyAsync(
                     auditLog.Source,
                     savedHeads,
                     evidence,
-                    parsed.GetRequiredValue(output),
+                    now,
                     cancellationToken
                 );
+
+            var anchor = AuditLogAnchor.Of(report, checkpoint?.Heads ?? [], savedHeads);
+            var document = VerificationDocument.Of(report) with
+            {
+                IsAnchored = anchor.Exists,
+                UnanchoredEvents = anchor.NewerEvents,
+                Checkpoint = checkpoint,
+            };
+            console.WriteResult(parsed.GetRequiredValue(output), document, () => VerificationLines.Of(report));
+            if (checkpoint is not null)
+            {
+                foreach (var note in CheckpointLines.Notes(checkpoint))
+                    console.Note(note);
+                if (evidence is { IsForExport: false } && CheckpointLines.StaleWarning(checkpoint, now) is { } warning)
+                    console.Warn(warning);
             }
-        );
-        return command;
-    }
 
-    private static async Task<int> RunAsync(
-        CliServices services,
-        IAuditLogSource auditLog,
-        IReadOnlyCollection<ChainHead> savedHeads,
-        CheckpointEvidence? evidence,
-        string format,
-        CancellationToken cancellationToken
-    )
-    {
-        var console = services.Console;
-        var now = services.Time.GetUtcNow();
-        AuditLogReport report;
-        CheckpointResult? checkpoint = null;
-        if (evidence is null)
-            report = await AuditLogVerification.VerifyAsync(auditLog, savedHeads, cancellationToken);
-        else
-            (report, checkpoint) = await CheckpointVerification.VerifyAsync(
-                auditLog,
-                savedHeads,
-                evidence,
-                now,
-                cancellationToken
-            );
-
-        var anchor = AuditLogAnchor.Of(report, checkpoint?.Heads ?? [], savedHeads);
-        var document = VerificationDocument.Of(report) with
-        {
-            IsAnchored = anchor.Exists,
-            UnanchoredEvents = anchor.NewerEvents,
-            Checkpoint = checkpoint,
-        };
-        console.WriteResult(format, document, () => VerificationLines.Of(report));
-        if (checkpoint is not null)
-        {
-            foreach (var note in CheckpointLines.Notes(checkpoint))
-                console.Note(note);
-            if (evidence is { IsForExport: false } && CheckpointLines.StaleWarning(checkpoint, now) is { } warning)
-                console.Warn(warning);
+            if (report.IsIntact)
+                console.Note(VerificationLines.Proof(anchor));
+            console.Note(VerificationLines.Summary(report, anchor.Exists));
+            if (!report.IsIntact)
+                return ExitCode.Findings;
+            return anchor.Exists ? ExitCode.Success : ExitCode.NotAnchored;
         }
-
-        if (report.IsIntact)
-            console.Note(VerificationLines.Proof(anchor));
-        console.Note(VerificationLines.Summary(report, anchor.Exists));
-        if (!report.IsIntact)
-            return ExitCode.Findings;
-        return anchor.Exists ? ExitCode.Success : ExitCode.NotAnchored;
     }
 
     private static async Task<IReadOnlyCollection<ChainHead>> ReadHeadsAsync(
