@@ -1,6 +1,6 @@
-using System.Globalization;
 using System.Text;
 using System.Xml;
+using System.Xml.Linq;
 using GitOpsKafka.Cli.Desired;
 
 namespace GitOpsKafka.Cli.Output;
@@ -15,76 +15,56 @@ internal static class JUnitWriter
 {
     public static string Write(ManifestReport report)
     {
+        var cases = JUnitCase.Of(report).ToList();
+        var suites = cases
+            .GroupBy(test => test.File, StringComparer.Ordinal)
+            .Select(file => Suite("testsuite", file.Key, [.. file], file.Select(Case)));
+        var settings = new XmlWriterSettings
+        {
+            Indent = true,
+            NewLineChars = "\n",
+            OmitXmlDeclaration = true,
+        };
         var text = new StringBuilder();
-        using (
-            var xml = XmlWriter.Create(
-                text,
-                new XmlWriterSettings
-                {
-                    Indent = true,
-                    NewLineChars = "\n",
-                    OmitXmlDeclaration = true,
-                }
-            )
-        )
-            Write(xml, [.. JUnitCase.Of(report)]);
+        using (var xml = XmlWriter.Create(text, settings))
+            Suite("testsuites", "gitopskafka validate", cases, suites).WriteTo(xml);
+
         return $"<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n{text}\n";
     }
 
-    private static void Write(XmlWriter xml, List<JUnitCase> cases)
-    {
-        WriteSuiteStart(xml, "testsuites", "gitopskafka validate", cases);
-        foreach (var suite in cases.GroupBy(test => test.File, StringComparer.Ordinal))
-        {
-            WriteSuiteStart(xml, "testsuite", suite.Key, [.. suite]);
-            foreach (var test in suite)
-                Write(xml, test);
-            xml.WriteEndElement();
-        }
+    private static XElement Suite(string element, string name, List<JUnitCase> cases, IEnumerable<XElement> children) =>
+        new(
+            element,
+            new XAttribute("name", Sanitize(name)),
+            new XAttribute("tests", cases.Count),
+            new XAttribute("failures", cases.Count(test => test.Errors.Any())),
+            new XAttribute("errors", 0),
+            new XAttribute("time", 0),
+            children
+        );
 
-        xml.WriteEndElement();
-    }
+    private static XElement Case(JUnitCase test) =>
+        new(
+            "testcase",
+            new XAttribute("classname", Sanitize(test.File)),
+            new XAttribute("name", Sanitize(test.Name)),
+            new XAttribute("file", Sanitize(test.File)),
+            test.Line > 0 ? new XAttribute("line", test.Line) : null,
+            new XAttribute("time", 0),
+            test.Errors.Any() ? Failure([.. test.Errors]) : null,
+            test.Warnings.Any() ? new XElement("system-out", Lines(test.Warnings)) : null
+        );
 
-    private static void WriteSuiteStart(XmlWriter xml, string element, string name, List<JUnitCase> cases)
-    {
-        xml.WriteStartElement(element);
-        xml.WriteAttributeString("name", Sanitize(name));
-        xml.WriteAttributeString("tests", Number(cases.Count));
-        xml.WriteAttributeString("failures", Number(cases.Count(test => test.Errors.Any())));
-        xml.WriteAttributeString("errors", "0");
-        xml.WriteAttributeString("time", "0");
-    }
-
-    private static void Write(XmlWriter xml, JUnitCase test)
-    {
-        xml.WriteStartElement("testcase");
-        xml.WriteAttributeString("classname", Sanitize(test.File));
-        xml.WriteAttributeString("name", Sanitize(test.Name));
-        xml.WriteAttributeString("file", Sanitize(test.File));
-        if (test.Line > 0)
-            xml.WriteAttributeString("line", Number(test.Line));
-        xml.WriteAttributeString("time", "0");
-        if (test.Errors.FirstOrDefault() is { } first)
-        {
-            xml.WriteStartElement("failure");
-            xml.WriteAttributeString("message", Sanitize($"{first.Text} [{first.Error.RuleId}]"));
-            xml.WriteAttributeString(
-                "type",
-                string.Join(' ', test.Errors.Select(problem => problem.Error.RuleId).Distinct(StringComparer.Ordinal))
-            );
-            xml.WriteString(Lines(test.Errors));
-            xml.WriteEndElement();
-        }
-
-        if (test.Warnings.Any())
-            xml.WriteElementString("system-out", Lines(test.Warnings));
-        xml.WriteEndElement();
-    }
+    private static XElement Failure(List<Problem> errors) =>
+        new(
+            "failure",
+            new XAttribute("message", Sanitize($"{errors[0].Text} [{errors[0].Error.RuleId}]")),
+            new XAttribute("type", string.Join(' ', errors.Select(problem => problem.Error.RuleId).Distinct())),
+            Lines(errors)
+        );
 
     private static string Lines(IEnumerable<Problem> problems) =>
         Sanitize(string.Join('\n', problems.Select(ProblemLines.Of)));
-
-    private static string Number(int number) => number.ToString(CultureInfo.InvariantCulture);
 
     // XML 1.0 cannot represent most control characters or unpaired surrogates.
     private static string Sanitize(string text) =>
