@@ -143,17 +143,7 @@ internal sealed class CommitReader<TFile>(
     /// <returns>Null if the last active commit is no first-parent ancestor of the branch.</returns>
     private RemoteTip? FindActiveAncestor(Repository repository, RemoteTip tip)
     {
-        var history = repository
-            .Commits.QueryBy(
-                new CommitFilter
-                {
-                    IncludeReachableFrom = tip.Peel(repository),
-                    FirstParentOnly = true,
-                    SortBy = CommitSortStrategies.None,
-                }
-            )
-            .Take(MaxFallbackCommits)
-            .ToList();
+        var history = FirstParentCounter.Walk(repository, tip.Peel(repository)).Take(MaxFallbackCommits).ToList();
         var lastUsedSha = _lastUsedSha ?? sequence.LastUsedSha;
         if (lastUsedSha is not null && !history.Exists(ancestor => ancestor.Sha == lastUsedSha))
             return null;

@@ -14,7 +14,8 @@ internal sealed class FirstParentCounter
     private ObjectId? _tip;
     private long _count;
 
-    public long Count(Repository repository, Commit tip)
+    /// <summary>Returns the tip and its first parents, newest first.</summary>
+    public static IEnumerable<Commit> Walk(Repository repository, Commit tip)
     {
         // Without sorting, libgit2 yields each commit as it walks, so the walk can stop early.
         var filter = new CommitFilter
@@ -23,8 +24,13 @@ internal sealed class FirstParentCounter
             FirstParentOnly = true,
             SortBy = CommitSortStrategies.None,
         };
+        return repository.Commits.QueryBy(filter);
+    }
+
+    public long Count(Repository repository, Commit tip)
+    {
         var steps = 0L;
-        foreach (var id in repository.Commits.QueryBy(filter).Select(commit => commit.Id))
+        foreach (var id in Walk(repository, tip).Select(commit => commit.Id))
         {
             if (id == _tip)
             {

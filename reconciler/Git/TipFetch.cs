@@ -153,13 +153,7 @@ internal sealed class TipFetch(GitUrl url, UploadPackClient? server, Cancellatio
     private static IEnumerable<string> FirstParents(Repository copy, string sha)
     {
         var tip = copy.Lookup<Commit>(sha) ?? throw new NotFoundException($"commit {sha} is missing");
-        var filter = new CommitFilter
-        {
-            IncludeReachableFrom = tip,
-            FirstParentOnly = true,
-            SortBy = CommitSortStrategies.None,
-        };
-        return copy.Commits.QueryBy(filter).Take(MaxHaves).Select(commit => commit.Sha);
+        return FirstParentCounter.Walk(copy, tip).Take(MaxHaves).Select(commit => commit.Sha);
     }
 
     private void CopyLocal(Repository copy, string refspec, long maxBytes)
