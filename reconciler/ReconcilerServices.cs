@@ -103,18 +103,12 @@ public static class ReconcilerServices
     /// <param name="live">
     /// The live resources, whose existing violations only warn; null to report all as errors.
     /// </param>
-    internal static ManifestReading<ManifestFile> CreateReading(WatchCaches? live = null)
+    internal static ManifestReading CreateReading(WatchCaches? live = null)
     {
         var revisions = new IncrementalRevisionReader();
-        return new ManifestReading<ManifestFile>(
-            (file, content) => ManifestParser.Parse(file, content, ManifestLimits.Default),
+        return new ManifestReading(
             (commit, files) => revisions.Read(commit, files, live is null ? null : new ObservedState(live.Observe()))
-        )
-        {
-            ParseInContext = ManifestContext.Parse,
-            AliasNodes = file => file.AliasNodes,
-            Hidden = file => file.Hidden,
-        };
+        );
     }
 
     private static void AddPrimarySource(IServiceCollection services, IConfiguration configuration)

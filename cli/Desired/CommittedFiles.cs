@@ -19,7 +19,7 @@ internal sealed class CommittedFiles : IDisposable
         + "git fetch --unshallow origin '+refs/heads/*:refs/remotes/origin/*')";
 
     private readonly Repository _repository;
-    private readonly Dictionary<ReadSettings, SourceReader<ManifestFile>> _readers = [];
+    private readonly Dictionary<ReadSettings, SourceReader> _readers = [];
     private Commit _commit;
 
     private CommittedFiles(Repository repository, Commit commit) => (_repository, _commit) = (repository, commit);

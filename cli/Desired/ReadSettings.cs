@@ -27,17 +27,17 @@ internal sealed record ReadSettings(string? Namespace, HelmOptions Helm)
     ) => Read(CreateReader(services, root, isOnDisk: folders[0] is DiskEntry), folders, cancellationToken);
 
     /// <summary>Returns a reader that parses and renders only what has changed since its previous read.</summary>
-    public SourceReader<ManifestFile> CreateReader(CliServices services, string root, bool isOnDisk)
+    public SourceReader CreateReader(CliServices services, string root, bool isOnDisk)
     {
         var reading = Reconciler.ReconcilerServices.CreateReading() with
         {
             TooLarge = isOnDisk ? (file, size) => ManifestFile.TooLarge(file, size, Limits) : null,
         };
-        return new SourceReader<ManifestFile>(ToSourceOptions(services, root), reading);
+        return new SourceReader(ToSourceOptions(services, root), reading);
     }
 
     public static ManifestInput Read(
-        SourceReader<ManifestFile> reader,
+        SourceReader reader,
         IEnumerable<RepositoryEntry> folders,
         CancellationToken cancellationToken
     )

@@ -8,18 +8,18 @@ namespace GitOpsKafka.Reconciler.Files;
 /// content of a schema file that it names. Files that the newest revision no longer has leave the cache. Not
 /// thread-safe.
 /// </summary>
-internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSourceOptions options)
+internal sealed class ParsedFiles(ManifestReading reading, GitSourceOptions options)
 {
     /// <summary>The files of the previous revision, sorted by name.</summary>
     private List<Entry> _cache = [];
 
     /// <param name="sources">Sorted by name.</param>
     /// <param name="errors">Receives the files that are too large.</param>
-    public ParsedCommit<TFile> Read(IReadOnlyList<ManifestSource> sources, List<ManifestError> errors)
+    public ParsedCommit Read(IReadOnlyList<ManifestSource> sources, List<ManifestError> errors)
     {
         var next = new List<Entry>(sources.Count);
         var position = 0;
-        var files = new List<TFile>(sources.Count);
+        var files = new List<ManifestFile>(sources.Count);
         var schemas = new SchemaFileLoader(options.MaxTotalBytes);
         var parsedCount = 0;
         var totalBytes = 0L;
@@ -57,7 +57,7 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
             next.Add(entry);
 
             // Parsed files stay in memory, so reading stops at the limit instead of checking it afterward.
-            aliasNodes += reading.AliasNodes(entry.File);
+            aliasNodes += entry.File.AliasNodes;
             if (aliasNodes > ManifestLimits.Default.MaxAliasNodes)
             {
                 RejectAliases(source, entry.File, files, errors);
@@ -68,7 +68,7 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
         }
 
         _cache = next;
-        return new ParsedCommit<TFile>(files, parsedCount);
+        return new ParsedCommit(files, parsedCount);
     }
 
     /// <param name="position">The first cached file that may have the name. It moves past that name.</param>
@@ -83,7 +83,7 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
         return null;
     }
 
-    private void RejectTooLarge(ManifestSource source, long size, List<TFile> files, List<ManifestError> errors)
+    private void RejectTooLarge(ManifestSource source, long size, List<ManifestFile> files, List<ManifestError> errors)
     {
         if (reading.TooLarge is { } describe)
         {
@@ -100,10 +100,15 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
         );
     }
 
-    private void RejectAliases(ManifestSource source, TFile file, List<TFile> files, List<ManifestError> errors)
+    private static void RejectAliases(
+        ManifestSource source,
+        ManifestFile file,
+        List<ManifestFile> files,
+        List<ManifestError> errors
+    )
     {
         // A file that exceeds the limit by itself already has an error with the exact position.
-        if (reading.AliasNodes(file) > ManifestLimits.Default.MaxAliasNodes)
+        if (file.AliasNodes > ManifestLimits.Default.MaxAliasNodes)
             files.Add(file);
         else
             errors.Add(RevisionReader.AliasLimitError(source.Name));
@@ -111,12 +116,16 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
 
     private Entry Parse(ManifestSource source, long size, SchemaFileLoader schemas)
     {
-        if (reading.ParseInContext is not { } parse)
-            return new Entry(source.Name, source.Id, size, reading.Parse(source.Name, source.Read()), []);
         var uses = new List<SchemaUse>();
         var defaultNamespace = source.Render?.Namespace ?? options.DefaultNamespace;
-        var context = new ManifestContext(string.IsNullOrEmpty(defaultNamespace) ? null : defaultNamespace, Load);
-        return new Entry(source.Name, source.Id, size, parse(source.Name, source.Read(), context), [.. uses]);
+        var limits = ManifestLimits.Default with
+        {
+            // The caller has checked the size against the source's own limit, which may be above the default.
+            MaxFileBytes = int.MaxValue,
+            DefaultNamespace = string.IsNullOrEmpty(defaultNamespace) ? null : defaultNamespace,
+            SchemaFiles = Load,
+        };
+        return new Entry(source.Name, source.Id, size, reading.Parse(source.Name, source.Read(), limits), [.. uses]);
 
         SchemaFileContent Load(int line, string path)
         {
@@ -136,10 +145,10 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
         return false;
     }
 
-    private sealed record Entry(string Name, string? Id, long Size, TFile File, SchemaUse[] Schemas);
+    private sealed record Entry(string Name, string? Id, long Size, ManifestFile File, SchemaUse[] Schemas);
 
     private sealed record SchemaUse(int Line, string Path, SchemaFileContent Content);
 }
 
 /// <param name="Parsed">The number of files that were not in the cache.</param>
-internal sealed record ParsedCommit<TFile>(IReadOnlyList<TFile> Files, int Parsed);
+internal sealed record ParsedCommit(IReadOnlyList<ManifestFile> Files, int Parsed);

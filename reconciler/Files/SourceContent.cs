@@ -8,8 +8,8 @@ namespace GitOpsKafka.Reconciler.Files;
 /// <param name="Parsed">The number of files that were not in the cache.</param>
 /// <param name="Errors">Problems with files, folders and renders. Any error rejects the revision.</param>
 /// <param name="Renders">Every kustomization and chart that was to be rendered, including those that failed.</param>
-internal sealed record SourceContent<TFile>(
-    IReadOnlyList<TFile> Files,
+internal sealed record SourceContent(
+    IReadOnlyList<ManifestFile> Files,
     int Parsed,
     IReadOnlyList<ManifestError> Errors,
     IReadOnlyList<ManifestError> Warnings,

@@ -8,19 +8,15 @@ namespace GitOpsKafka.Reconciler.Files;
 /// Turns folders of a repository into parsed manifests: it finds files, renders kustomizations and charts, and inlines
 /// schema files. The reconciler and the CLI both use it, so that they agree. Not thread-safe.
 /// </summary>
-internal sealed class SourceReader<TFile>(GitSourceOptions options, ManifestReading<TFile> reading)
+internal sealed class SourceReader(GitSourceOptions options, ManifestReading reading)
 {
-    private readonly ParsedFiles<TFile> _parsed = new(reading, options);
+    private readonly ParsedFiles _parsed = new(reading, options);
     private readonly Renderer _renderer = new(options);
     private readonly JsonFiles _json = new();
 
     /// <param name="folders">Folders of one repository. They may overlap.</param>
     /// <param name="isTrusted">False for a commit without an accepted signature, on which no tool runs.</param>
-    public SourceContent<TFile> Read(
-        IEnumerable<RepositoryEntry> folders,
-        bool isTrusted,
-        CancellationToken cancellationToken
-    )
+    public SourceContent Read(IEnumerable<RepositoryEntry> folders, bool isTrusted, CancellationToken cancellationToken)
     {
         var trees = folders.Select(folder => ManifestTree.Walk(folder, _json, options.MaxFiles)).ToList();
         List<ManifestError> errors = [.. trees.SelectMany(tree => tree.Errors)];
@@ -44,7 +40,7 @@ internal sealed class SourceReader<TFile>(GitSourceOptions options, ManifestRead
         errors.AddRange(trees.SelectMany(tree => FindDuplicates(tree.Markers.Select(marker => marker.DisplayPath))));
         var parsed = _parsed.Read(sources, errors);
         List<ManifestError> warnings = [.. trees.SelectMany(tree => tree.Warnings), .. selection.Warnings];
-        return new SourceContent<TFile>(parsed.Files, parsed.Parsed, [.. errors.Distinct()], warnings, renders)
+        return new SourceContent(parsed.Files, parsed.Parsed, [.. errors.Distinct()], warnings, renders)
         {
             Ignored = [.. trees.SelectMany(tree => tree.Ignored)],
         };

@@ -15,11 +15,11 @@ using FollowedCommit = GitOpsKafka.Platform.Planning.Commit;
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>Converts a commit in the local copy to a <see cref="Revision"/>. Not thread-safe.</summary>
-internal sealed class CommitReader<TFile>(
+internal sealed class CommitReader(
     ResourceKey source,
     string repositoryUrl,
     GitSourceOptions options,
-    ManifestReading<TFile> reading,
+    ManifestReading reading,
     RevisionSequence sequence,
     ILogger logger
 )
@@ -37,7 +37,7 @@ internal sealed class CommitReader<TFile>(
     /// </summary>
     private const int MaxFallbackCommits = 100;
 
-    private readonly SourceReader<TFile> _files = new(options, reading);
+    private readonly SourceReader _files = new(options, reading);
     private readonly FolderCache _folders = new(2 * options.MaxFiles);
     private readonly IgnoredFiles _ignored = new(options);
     private readonly FirstParentCounter _commitCounter = new();
@@ -211,10 +211,10 @@ internal sealed class CommitReader<TFile>(
         Repository repository,
         Commit commit,
         RepositoryEntry folder,
-        SourceContent<TFile> content
+        SourceContent content
     )
     {
-        var ignored = _ignored.Scan(content.Ignored, content.Renders, content.Files.SelectMany(reading.Hidden));
+        var ignored = _ignored.Scan(content.Ignored, content.Renders, content.Files.SelectMany(file => file.Hidden));
         var edits = new EditReader(repository, folder.Path, options);
         var commits = _history.Read(
             repository,
@@ -241,7 +241,7 @@ internal sealed class CommitReader<TFile>(
         };
     }
 
-    private SourceContent<TFile> Render(RepositoryEntry folder, bool isTrusted, string sha)
+    private SourceContent Render(RepositoryEntry folder, bool isTrusted, string sha)
     {
         using var span = Spans.StartChild("render");
         var content = _files.Read([folder], isTrusted, ClosingToken);

@@ -16,14 +16,13 @@ namespace GitOpsKafka.Reconciler.Git;
 /// the tip has moved is it fetched into a bare copy and its tree read, without a checkout. The reasons of its
 /// <see cref="DesiredSourceException"/> are in <see cref="GitReason"/>. Thread-safe: reads run one at a time.
 /// </summary>
-/// <typeparam name="TFile">The parsed form of one manifest file. See <see cref="ManifestReading{TFile}"/>.</typeparam>
-public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
+public sealed class GitDesiredSource : IDesiredSource, IDisposable
 {
     private const string LastReadReference = "refs/gitopskafka/read";
 
     private readonly GitSourceOptions _options;
     private readonly GitUrl _url;
-    private readonly CommitReader<TFile> _reader;
+    private readonly CommitReader _reader;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly GitThread _thread;
@@ -42,10 +41,10 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
     /// </exception>
     public GitDesiredSource(
         IOptions<GitSourceOptions> options,
-        ManifestReading<TFile> reading,
+        ManifestReading reading,
         RevisionSequence sequence,
         TimeProvider time,
-        ILogger<GitDesiredSource<TFile>> logger
+        ILogger<GitDesiredSource> logger
     )
     {
         (_options, _time, _logger) = (options.Value, time, logger);
@@ -56,7 +55,7 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
         Key = ResourceKey.Of("GitSource", _options.Namespace, _options.Name ?? _url.Name);
         _selector = new TipSelector(_options, _url);
         _guard = new RollbackGuard(_options, sequence);
-        _reader = new CommitReader<TFile>(Key, _url.Text, _options, reading, sequence, logger)
+        _reader = new CommitReader(Key, _url.Text, _options, reading, sequence, logger)
         {
             ClosingToken = _closing.Token,
             Guard = _guard,

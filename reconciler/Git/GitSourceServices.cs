@@ -9,10 +9,10 @@ public static class GitSourceServices
 {
     /// <summary>Registers an <see cref="IDesiredSource"/> that tracks the configured repository.</summary>
     /// <param name="configuration">The configuration section <see cref="GitSourceOptions.Section"/>.</param>
-    public static IServiceCollection AddGitSource<TFile>(
+    public static IServiceCollection AddGitSource(
         this IServiceCollection services,
         IConfiguration configuration,
-        Func<IServiceProvider, ManifestReading<TFile>> reading
+        Func<IServiceProvider, ManifestReading> reading
     )
     {
         services.AddOptionsWithValidateOnStart<GitSourceOptions, GitSourceOptionsValidator>().Bind(configuration);
@@ -20,8 +20,8 @@ public static class GitSourceServices
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<RevisionSequence>();
         services.AddSingleton(reading);
-        services.AddSingleton<GitDesiredSource<TFile>>();
-        services.AddSingleton<IDesiredSource>(provider => provider.GetRequiredService<GitDesiredSource<TFile>>());
+        services.AddSingleton<GitDesiredSource>();
+        services.AddSingleton<IDesiredSource>(provider => provider.GetRequiredService<GitDesiredSource>());
         return services;
     }
 

@@ -74,7 +74,7 @@ internal sealed class PastDeclarations(GitSourceOptions options)
     /// <returns>Null if the commit has errors.</returns>
     private Snapshot? Read(List<RepositoryEntry> folders, CancellationToken cancellationToken)
     {
-        var reader = new SourceReader<ManifestFile>(options, ReconcilerServices.CreateReading());
+        var reader = new SourceReader(options, ReconcilerServices.CreateReading());
         var content = reader.Read(folders, isTrusted: true, cancellationToken);
         if (content.IsRetryable)
             return new Snapshot([], [], IsRetryable: true);

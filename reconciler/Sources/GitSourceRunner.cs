@@ -56,12 +56,12 @@ internal sealed class GitSourceRunner(
 
         var sequence = new RevisionSequence();
         var reading = SourceSettings.CreateReading(options.Value.Namespace, services.GetRequiredService<WatchCaches>());
-        using var repository = new GitDesiredSource<ManifestFile>(
+        using var repository = new GitDesiredSource(
             Options.Create(SourceSettings.ToGitOptions(source, options.Value)),
             reading,
             sequence,
             time,
-            services.GetRequiredService<ILogger<GitDesiredSource<ManifestFile>>>()
+            services.GetRequiredService<ILogger<GitDesiredSource>>()
         )
         {
             AccessProvider = new SourceAccess(source, kubernetes).ReadAsync,

@@ -53,7 +53,7 @@ internal static class SourceSettings
         };
 
     /// <param name="reconcilerNamespace">The namespace of the reconciler's own source.</param>
-    public static ManifestReading<ManifestFile> CreateReading(string reconcilerNamespace, WatchCaches live)
+    public static ManifestReading CreateReading(string reconcilerNamespace, WatchCaches live)
     {
         var reading = ReconcilerServices.CreateReading(live);
         var scopes = live.Of(ResourceKinds.Sources).Scope.SplitByNamespace();

@@ -61,7 +61,7 @@ internal sealed class NoOpBenchmark : Benchmark
     private static async Task<Row> MeasureAsync(
         Report report,
         KubernetesHttpApi api,
-        GitDesiredSource<ManifestFile> source,
+        GitDesiredSource source,
         Revision revision,
         SyncedPlatform platform,
         CancellationToken cancellationToken
@@ -207,7 +207,7 @@ internal sealed class NoOpBenchmark : Benchmark
         return samples;
     }
 
-    private static async Task<GitDesiredSource<ManifestFile>> CreateSourceAsync(
+    private static async Task<GitDesiredSource> CreateSourceAsync(
         GitServer git,
         TempFolder folder,
         Dictionary<string, string?> files,
@@ -229,7 +229,7 @@ internal sealed class NoOpBenchmark : Benchmark
             ReconcilerServices.CreateReading(),
             new RevisionSequence(),
             TimeProvider.System,
-            NullLogger<GitDesiredSource<ManifestFile>>.Instance
+            NullLogger<GitDesiredSource>.Instance
         );
     }
 }

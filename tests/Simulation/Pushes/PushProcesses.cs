@@ -119,9 +119,7 @@ internal sealed class PushProcesses(SimulationEnvironment environment, Simulated
         };
         await using var provider = CreateCommonServices(incarnation, "reconciler", spool)
             .AddReconciler(new ConfigurationBuilder().AddInMemoryCollection(settings).Build())
-            .AddSingleton<IDesiredSource>(services =>
-                Block(services.GetRequiredService<GitDesiredSource<ManifestFile>>())
-            )
+            .AddSingleton<IDesiredSource>(services => Block(services.GetRequiredService<GitDesiredSource>()))
             .AddSingleton(_ => Options.Create(election))
             .AddSingleton<IHostApplicationLifetime, ApplicationLifetime>()
             .AddSingleton<LeaderElection>()
@@ -156,12 +154,12 @@ internal sealed class PushProcesses(SimulationEnvironment environment, Simulated
         var options = SourceSettings.ToGitOptions(ResourceJson.Read<GitSource>(live.Json), shared);
         options.Url = TeamRepository;
         var sequence = new RevisionSequence();
-        using var repository = new GitDesiredSource<ManifestFile>(
+        using var repository = new GitDesiredSource(
             Options.Create(options),
             SourceSettings.CreateReading(shared.Namespace, caches),
             sequence,
             environment.Clock,
-            provider.GetRequiredService<ILogger<GitDesiredSource<ManifestFile>>>()
+            provider.GetRequiredService<ILogger<GitDesiredSource>>()
         );
         await provider
             .GetRequiredService<GitSourceRunner>()

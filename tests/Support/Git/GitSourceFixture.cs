@@ -16,6 +16,7 @@ namespace GitOpsKafka.Tests.Support.Git;
 internal sealed class GitSourceFixture : IDisposable
 {
     private readonly TemporaryFolder _cache = new();
+    private readonly Dictionary<ManifestFile, string> _texts = [];
 
     public GitSourceFixture(
         string url,
@@ -29,20 +30,20 @@ internal sealed class GitSourceFixture : IDisposable
         configure?.Invoke(options);
         Sequence = new RevisionSequence { LastReportedSha = reportedCommit };
         Sequence.RaiseTo(minSequence, lastUsedCommit);
-        Source = new GitDesiredSource<string>(
+        Source = new GitDesiredSource(
             Options.Create(options),
-            new ManifestReading<string>(Parse, Assemble),
+            new ManifestReading(Assemble) { Parse = Parse },
             Sequence,
             TimeProvider.System,
             Log
         );
     }
 
-    public GitDesiredSource<string> Source { get; }
+    public GitDesiredSource Source { get; }
 
     public RevisionSequence Sequence { get; }
 
-    public MemoryLog<GitDesiredSource<string>> Log { get; } = new();
+    public MemoryLog<GitDesiredSource> Log { get; } = new();
 
     /// <summary>The paths of the parsed files across all reads, in parsing order.</summary>
     public List<string> ParsedPaths { get; } = [];
@@ -62,15 +63,17 @@ internal sealed class GitSourceFixture : IDisposable
         _cache.Dispose();
     }
 
-    private string Parse(string file, ReadOnlyMemory<byte> content)
+    private ManifestFile Parse(string file, ReadOnlyMemory<byte> content, ManifestLimits limits)
     {
         ParsedPaths.Add(file);
-        return $"{file}={Encoding.UTF8.GetString(content.Span)}";
+        var empty = ManifestParser.Parse(file, ReadOnlyMemory<byte>.Empty, limits);
+        _texts[empty] = $"{file}={Encoding.UTF8.GetString(content.Span)}";
+        return empty;
     }
 
-    private Revision Assemble(Commit commit, IReadOnlyList<string> files)
+    private Revision Assemble(Commit commit, IReadOnlyList<ManifestFile> files)
     {
-        Files = [.. files];
+        Files = [.. files.Select(file => _texts[file])];
         return new Revision(
             commit,
             ImmutableSortedDictionary<ResourceKey, DesiredResource>.Empty,

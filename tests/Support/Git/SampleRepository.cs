@@ -17,7 +17,7 @@ namespace GitOpsKafka.Tests.Support.Git;
 internal sealed class SampleRepository : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
-    private GitDesiredSource<ManifestFile>? _source;
+    private GitDesiredSource? _source;
 
     public SampleRepository(string toolPath = "")
     {
@@ -103,12 +103,12 @@ internal sealed class SampleRepository : IDisposable
     /// <summary>Reads the branch again without a new commit.</summary>
     public Task<Revision> PollAsync()
     {
-        _source ??= new GitDesiredSource<ManifestFile>(
+        _source ??= new GitDesiredSource(
             Microsoft.Extensions.Options.Options.Create(Options),
             ReconcilerServices.CreateReading(),
             new RevisionSequence(),
             TimeProvider.System,
-            NullLogger<GitDesiredSource<ManifestFile>>.Instance
+            NullLogger<GitDesiredSource>.Instance
         );
         return _source.ReadAsync(CancellationToken.None);
     }

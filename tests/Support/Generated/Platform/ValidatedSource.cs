@@ -18,8 +18,8 @@ internal sealed class ValidatedSource : IDesiredSource
 {
     private readonly InMemoryRepository _repository;
     private readonly RevisionSequence _sequence;
-    private readonly ManifestReading<ManifestFile> _reading;
-    private readonly SourceReader<ManifestFile> _files;
+    private readonly ManifestReading _reading;
+    private readonly SourceReader _files;
     private Revision? _last;
     private Revision? _lastValid;
 
@@ -28,7 +28,7 @@ internal sealed class ValidatedSource : IDesiredSource
         _repository = repository;
         _sequence = sequence;
         _reading = ReconcilerServices.CreateReading(caches);
-        _files = new SourceReader<ManifestFile>(new GitSourceOptions(), _reading);
+        _files = new SourceReader(new GitSourceOptions(), _reading);
     }
 
     public ResourceKey Key => InMemoryRepository.Source;

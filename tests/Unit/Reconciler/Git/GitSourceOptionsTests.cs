@@ -106,10 +106,7 @@ public sealed class GitSourceOptionsTests
             .Build();
         using var services = new ServiceCollection()
             .AddLogging()
-            .AddGitSource(configuration, _ => new ManifestReading<string>(
-                (_, _) => "",
-                (_, _) => throw Unexpected.Call()
-            ))
+            .AddGitSource(configuration, _ => new ManifestReading((_, _) => throw Unexpected.Call()))
             .BuildServiceProvider();
         try
         {

@@ -13,7 +13,7 @@ namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 public sealed class ManifestLimitTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
-    private readonly MemoryLog<GitDesiredSource<ManifestFile>> _log = new();
+    private readonly MemoryLog<GitDesiredSource> _log = new();
     private readonly OriginRepository _origin;
 
     public ManifestLimitTests() => _origin = new OriginRepository(_folder.Folder("platform.git"));
@@ -68,7 +68,7 @@ public sealed class ManifestLimitTests : IDisposable
             MaxFileBytes = maxBytes,
             MaxTotalBytes = maxBytes,
         };
-        using var source = new GitDesiredSource<ManifestFile>(
+        using var source = new GitDesiredSource(
             Options.Create(options),
             ReconcilerServices.CreateReading(),
             new RevisionSequence(),

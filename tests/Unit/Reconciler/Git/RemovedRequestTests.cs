@@ -54,13 +54,13 @@ public sealed class RemovedRequestTests
         Assert.Equal(newer.Commit.Sha, (await source.ReadAsync(default)).Replaces);
     }
 
-    private static GitDesiredSource<ManifestFile> SourceOf(OriginRepository origin, TemporaryFolder folder) =>
+    private static GitDesiredSource SourceOf(OriginRepository origin, TemporaryFolder folder) =>
         new(
             Options.Create(new GitSourceOptions { Url = origin.Path, CacheDirectory = folder.Folder("cache") }),
             ReconcilerServices.CreateReading(),
             new RevisionSequence(),
             TimeProvider.System,
-            new MemoryLog<GitDesiredSource<ManifestFile>>()
+            new MemoryLog<GitDesiredSource>()
         );
 
     private static string Group(string name, string id) =>

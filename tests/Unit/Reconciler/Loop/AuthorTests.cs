@@ -24,18 +24,18 @@ public sealed class AuthorTests : IDisposable
     private readonly TemporaryFolder _folder = new();
     private readonly CommitOrigins _origins = new();
     private readonly OriginRepository _origin;
-    private readonly GitDesiredSource<ManifestFile> _source;
+    private readonly GitDesiredSource _source;
 
     public AuthorTests()
     {
         _origin = new OriginRepository(_folder.Folder("platform.git"));
         _origin.Commit("main", (File, Orders + Carts));
-        _source = new GitDesiredSource<ManifestFile>(
+        _source = new GitDesiredSource(
             Options.Create(new GitSourceOptions { Url = _origin.Path, CacheDirectory = _folder.Folder("cache") }),
             ReconcilerServices.CreateReading(),
             new RevisionSequence(),
             TimeProvider.System,
-            NullLogger<GitDesiredSource<ManifestFile>>.Instance
+            NullLogger<GitDesiredSource>.Instance
         );
     }
 
