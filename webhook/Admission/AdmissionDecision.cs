@@ -14,5 +14,8 @@ internal sealed record AdmissionDecision(ImmutableArray<Violation> Violations, I
 
     public static AdmissionDecision AllowWithWarning(string warning) => new([], [warning]);
 
+    public static AdmissionDecision Deny(string ruleId, FieldPath path, FieldErrorType type, string detail) =>
+        new([new Violation(ruleId, Severity.Deny, path, type, null, detail)], []);
+
     public static AdmissionDecision Of(ValidationResult result) => new(result.Violations, []);
 }

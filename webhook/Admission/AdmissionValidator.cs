@@ -37,7 +37,7 @@ internal sealed class AdmissionValidator(
     {
         if (requester == Requester.User && WorkerMetadata.FindWrites(request, kind) is { IsEmpty: false } reserved)
             return new AdmissionDecision(reserved, []);
-        if (DeletionTimestamp.IsSet(request.OldObject) && !MayChangeTarget(request, kind))
+        if (request.IsTerminating && !MayChangeTarget(request, kind))
             return AdmissionDecision.Allow;
         var old = request.Operation == Operation.Create ? null : ResourceReader.ReadOld(kind, request);
         if (request.Operation == Operation.Delete)
@@ -66,8 +66,8 @@ internal sealed class AdmissionValidator(
             schemaViolations
         );
         var decision = new AdmissionDecision([.. result.RuleViolations, .. result.SchemaViolations], []);
-        if (decision.IsAllowed && ManualAdditions.Check(request, kind) is { } addition)
-            return new AdmissionDecision([addition], []);
+        if (decision.IsAllowed && ManualAdditions.Check(request, kind) is { } denial)
+            return denial;
         return decision.IsAllowed && old is not null
             ? decision with
             {

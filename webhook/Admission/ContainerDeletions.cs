@@ -16,11 +16,11 @@ internal static class ContainerDeletions
     public static bool IsRequestedBy(ReviewRequest request) =>
         request is { Operation: Operation.Delete, SubResource: "" }
         && (
-            IsOfType(request, ResourceType.Namespaces)
-            || IsOfType(request, CrdWriter.Definitions)
-            || IsOfType(request, ResourceType.PersistentVolumeClaims)
-            || IsOfType(request, ResourceType.Secrets)
-            || IsOfType(request, ResourceType.KafkaOperations)
+            request.IsOfType(ResourceType.Namespaces)
+            || request.IsOfType(CrdWriter.Definitions)
+            || request.IsOfType(ResourceType.PersistentVolumeClaims)
+            || request.IsOfType(ResourceType.Secrets)
+            || request.IsOfType(ResourceType.KafkaOperations)
         );
 
     /// <param name="observed">Null if the caches may be stale.</param>
@@ -32,13 +32,13 @@ internal static class ContainerDeletions
     )
     {
         // The namespace controller sends the last deletion of a terminating namespace.
-        if (DeletionTimestamp.IsSet(request.OldObject))
+        if (request.IsTerminating)
             return AdmissionDecision.Allow;
-        if (IsOfType(request, ResourceType.Namespaces))
+        if (request.IsOfType(ResourceType.Namespaces))
             return DecideNamespace(request, observed);
-        if (IsOfType(request, ResourceType.KafkaOperations))
+        if (request.IsOfType(ResourceType.KafkaOperations))
             return RecordDeletions.Decide(request, observed, now);
-        return IsOfType(request, CrdWriter.Definitions)
+        return request.IsOfType(CrdWriter.Definitions)
             ? DecideDefinition(request.Name, observed)
             : ClusterDataDeletions.Decide(request, requester, observed, now);
     }
@@ -104,24 +104,9 @@ internal static class ContainerDeletions
         );
     }
 
-    private static bool IsOfType(ReviewRequest request, ResourceType type) =>
-        request.Group == type.Group && request.Kind == type.Kind;
-
     public static AdmissionDecision DenyUnchecked(string ruleId, string subject) =>
         Deny(ruleId, $"the caches of the webhook are outdated, so it cannot check {subject}; try again later");
 
     public static AdmissionDecision Deny(string ruleId, string detail) =>
-        new(
-            [
-                new Violation(
-                    ruleId,
-                    Severity.Deny,
-                    FieldPath.Metadata.Field("name"),
-                    FieldErrorType.Forbidden,
-                    null,
-                    detail
-                ),
-            ],
-            []
-        );
+        AdmissionDecision.Deny(ruleId, FieldPath.Metadata.Field("name"), FieldErrorType.Forbidden, detail);
 }

@@ -10,7 +10,7 @@ namespace GitOpsKafka.Webhook.Admission;
 /// <summary>Denies the <see cref="ManualFields"/> of a resource from Git (GEN-191). Pure.</summary>
 internal static class ManualAdditions
 {
-    public static Violation? Check(ReviewRequest request, ResourceKind kind)
+    public static AdmissionDecision? Check(ReviewRequest request, ResourceKind kind)
     {
         // A dry run can check a pull request, as kubectl diff does.
         if (
@@ -27,12 +27,10 @@ internal static class ManualAdditions
         if (ManualFields.AddedBetween(before, after, owned).ToList() is not { Count: > 0 } paths)
             return null;
 
-        return new Violation(
+        return AdmissionDecision.Deny(
             "GEN-191",
-            Severity.Deny,
             FieldPath.Spec,
             FieldErrorType.Forbidden,
-            null,
             $"Git manages this resource, so {string.Join(", ", paths)} would never be applied; commit it instead"
         );
     }

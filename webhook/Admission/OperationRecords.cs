@@ -12,17 +12,19 @@ namespace GitOpsKafka.Webhook.Admission;
 /// </summary>
 internal static class OperationRecords
 {
+    private const string Detail = "only a worker may set it; approve or cancel the operation instead";
+
     private static readonly string[] WorkerFields = ["spec", "status"];
 
     private static readonly string[] WorkerLabels = [MetadataKeys.Source, KafkaOperation.ResourceUidLabel];
 
     public static bool IsWrittenBy(ReviewRequest request) =>
         request is { Operation: Operation.Create or Operation.Update, SubResource: "" }
-        && request.Group == ResourceType.KafkaOperations.Group
-        && request.Kind == ResourceType.KafkaOperations.Kind;
+        && request.IsOfType(ResourceType.KafkaOperations);
 
     /// <summary>Returns a violation for each part of the record that the request of a user must not write.</summary>
-    public static ImmutableArray<Violation> FindWrites(ReviewRequest request) => [.. FindPaths(request).Select(Deny)];
+    public static ImmutableArray<Violation> FindWrites(ReviewRequest request) =>
+        [.. FindPaths(request).Select(path => WorkerMetadata.Deny(path, Detail))];
 
     private static IEnumerable<FieldPath> FindPaths(ReviewRequest request)
     {
@@ -35,14 +37,4 @@ internal static class OperationRecords
         foreach (var name in DecisionRecords.FindForgedUsers(request))
             yield return FieldPath.Metadata.Field("annotations").Key(name);
     }
-
-    private static Violation Deny(FieldPath path) =>
-        new(
-            WorkerMetadata.RuleId,
-            Severity.Deny,
-            path,
-            FieldErrorType.Forbidden,
-            null,
-            "only a worker may set it; approve or cancel the operation instead"
-        );
 }

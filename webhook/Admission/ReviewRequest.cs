@@ -10,60 +10,63 @@ namespace GitOpsKafka.Webhook.Admission;
 /// document that it was read from. Source:
 /// https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#request.
 /// </summary>
-internal sealed record ReviewRequest
+/// <param name="Json">The field <c>request</c> of the review.</param>
+internal sealed record ReviewRequest(JsonElement Json, string Uid, Operation Operation, string Kind)
 {
-    public required string Uid { get; init; }
-
-    public required Operation Operation { get; init; }
-
     /// <summary>
     /// The API group of the object. For the scale subresource, the group and kind are those of <c>autoscaling/v1
     /// Scale</c>.
     /// </summary>
-    public required string Group { get; init; }
-
-    public required string Kind { get; init; }
+    public string Group { get; } = Json.At("kind")?.Text("group") ?? "";
 
     /// <summary>The plural name of the target resource.</summary>
-    public required string Resource { get; init; }
+    public string Resource { get; } = Json.At("resource")?.Text("resource") ?? "";
 
     /// <summary>The subresource, or empty if the request targets the resource itself.</summary>
-    public required string SubResource { get; init; }
+    public string SubResource { get; } = Json.Text("subResource") ?? "";
 
-    public required string Namespace { get; init; }
+    public string Namespace { get; } = Json.Text("namespace") ?? "";
 
     /// <summary>
     /// The name from the request, or else from the object. The request has no name if the API server generated it, or
     /// for an item of a collection deletion, such as when a namespace is deleted. Empty if the object has no name yet.
     /// </summary>
-    public required string Name { get; init; }
+    public string Name { get; } =
+        Json.Text("name") is { Length: > 0 } name
+            ? name
+            : Json.At("object", "metadata")?.Text("name") ?? Json.At("oldObject", "metadata")?.Text("name") ?? "";
 
     /// <summary>The username that the API server authenticated.</summary>
-    public required string User { get; init; }
+    public string User { get; } = Json.At("userInfo")?.Text("username") ?? "";
 
-    public required ImmutableArray<string> Groups { get; init; }
+    public ImmutableArray<string> Groups { get; } =
+    [
+        .. from item in Json.At("userInfo", "groups").Items()
+        where item.ValueKind == JsonValueKind.String
+        select item.GetString()!,
+    ];
 
     /// <summary>The further attributes of the user from its authenticator. Undefined if there are none.</summary>
-    public JsonElement UserExtra { get; init; }
+    public JsonElement UserExtra { get; } = FieldOf(Json, "userInfo", "extra");
 
-    public required bool IsDryRun { get; init; }
+    public bool IsDryRun { get; } = Json.At("dryRun")?.ValueKind == JsonValueKind.True;
 
     /// <summary>
     /// Whether the request deletes the object's dependents first, as with <c>kubectl delete --cascade=foreground</c>.
     /// </summary>
-    public required bool IsForegroundDeletion { get; init; }
+    public bool IsForegroundDeletion { get; } = Json.At("options")?.Text("propagationPolicy") == "Foreground";
 
     /// <summary>Whether the request keeps the object's dependents.</summary>
-    public bool IsOrphanDeletion { get; init; }
+    public bool IsOrphanDeletion { get; } = Json.At("options")?.Text("propagationPolicy") == "Orphan";
 
     /// <summary>The field manager of the write, or empty if the request has none.</summary>
-    public required string FieldManager { get; init; }
+    public string FieldManager { get; } = Json.At("options")?.Text("fieldManager") ?? "";
 
     /// <summary>The new object. Undefined if there is none.</summary>
-    public required JsonElement Object { get; init; }
+    public JsonElement Object { get; } = FieldOf(Json, "object");
 
     /// <summary>The old object. Undefined if there is none.</summary>
-    public required JsonElement OldObject { get; init; }
+    public JsonElement OldObject { get; } = FieldOf(Json, "oldObject");
 
     /// <summary>The webhook's own copy of the old object, which can be of another version. Null if it has none.</summary>
     public KubeObject? CachedObject { get; init; }
@@ -77,6 +80,14 @@ internal sealed record ReviewRequest
     /// </summary>
     public ResourceKind? ScaledKind => ResourceKinds.All.FirstOrDefault(kind => kind.Type.Plural == Resource);
 
+    /// <summary>
+    /// Whether the object is being deleted. The check reads the JSON of the old object, which a client cannot forge and
+    /// which works even if the object no longer matches the resource types.
+    /// </summary>
+    public bool IsTerminating => OldObject.At("metadata", "deletionTimestamp")?.ValueKind == JsonValueKind.String;
+
+    public bool IsOfType(ResourceType type) => Group == type.Group && Kind == type.Kind;
+
     /// <summary>Returns whether the request adds, changes or removes a field.</summary>
     public bool Changes(params ReadOnlySpan<string> path) =>
         (OldObject.At(path), Object.At(path)) switch
@@ -85,6 +96,9 @@ internal sealed record ReviewRequest
             (null, null) => false,
             _ => true,
         };
+
+    private static JsonElement FieldOf(JsonElement json, params ReadOnlySpan<string> path) =>
+        json.At(path) is { ValueKind: not JsonValueKind.Null } value ? value : default;
 }
 
 /// <summary>The operation of an admission request.</summary>

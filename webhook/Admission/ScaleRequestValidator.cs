@@ -1,5 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -18,18 +19,11 @@ internal sealed class ScaleRequestValidator(IRelatedResources related, UpdatePre
     public AdmissionDecision Decide(ReviewRequest request)
     {
         if (ReadReplicas(request.Object) is not { } replicas)
-            return new AdmissionDecision(
-                [
-                    new Violation(
-                        RuleId,
-                        Severity.Deny,
-                        ScaleReplicasPath,
-                        FieldErrorType.Required,
-                        null,
-                        "the Scale object must have a replica count"
-                    ),
-                ],
-                []
+            return AdmissionDecision.Deny(
+                RuleId,
+                ScaleReplicasPath,
+                FieldErrorType.Required,
+                "the Scale object must have a replica count"
             );
         if (FindLive(request) is not { } live)
             return AdmissionDecision.AllowWithWarning(
@@ -57,17 +51,14 @@ internal sealed class ScaleRequestValidator(IRelatedResources related, UpdatePre
         return related.OfKind(kind.Name, request.Namespace).FirstOrDefault(live => live.Metadata.Name == request.Name);
     }
 
-    private static int? ReadReplicas(JsonElement scale) =>
-        scale.ValueKind == JsonValueKind.Object
-        && scale.TryGetProperty("spec", out var spec)
-        && spec.ValueKind == JsonValueKind.Object
-            ? spec.TryGetProperty("replicas", out var replicas)
-                ? ReadInt32(replicas)
-                : 0
-            : null;
-
-    private static int? ReadInt32(JsonElement replicas) =>
-        replicas.ValueKind == JsonValueKind.Number && replicas.TryGetInt32(out var number) ? number : null;
+    private static int? ReadReplicas(JsonElement scale)
+    {
+        if (scale.At("spec") is not { ValueKind: JsonValueKind.Object } spec)
+            return null;
+        if (spec.At("replicas") is not { } replicas)
+            return 0;
+        return replicas.ValueKind == JsonValueKind.Number && replicas.TryGetInt32(out var number) ? number : null;
+    }
 
     private static Violation ToScaleViolation(Violation violation, ScalePaths scale) =>
         violation with

@@ -30,9 +30,7 @@ internal static class WorkerMetadata
             :
             [
                 .. FindEntries(request, "labels", [MetadataKeys.Source]).Select(name => DenyEntry("labels", name)),
-                .. FindRemovedSource(request),
-                .. FindRemovedSpec(request),
-                .. FindRemovedPhase(request),
+                .. FindRemovals(request),
                 .. FindEarlierDeadline(request),
                 .. DecisionRecords.FindForgedUsers(request).Select(name => DenyEntry("annotations", name)),
                 .. FindAnnotations(request, kind).Select(name => DenyEntry("annotations", name)),
@@ -85,13 +83,27 @@ internal static class WorkerMetadata
         };
     }
 
-    /// <summary>Covers a request that did not pass <see cref="RestoreSpec"/>.</summary>
-    private static IEnumerable<Violation> FindRemovedSpec(ReviewRequest request)
+    private static IEnumerable<Violation> FindRemovals(ReviewRequest request)
     {
+        // Without its label, a resource would survive the commit that removes it.
+        if (Removes(request, "labels", MetadataKeys.Source))
+            yield return Deny(
+                FieldPath.Metadata.Field("labels").Key(MetadataKeys.Source),
+                "only an administrator may take a resource out of Git; keep the label"
+            );
+
+        // This covers a request that did not pass RestoreSpec.
         if (FindDroppedSpec(request) is not null)
             yield return Deny(
                 FieldPath.Metadata.Field("annotations").Key(MetadataKeys.AppliedSpec),
                 "it shows whether an edit needs an approval; keep the annotation"
+            );
+
+        // The nodes would otherwise skip the remaining phases, and be cut off from each other.
+        if (Removes(request, "annotations", MetadataKeys.Security))
+            yield return Deny(
+                FieldPath.Metadata.Field("annotations").Key(MetadataKeys.Security),
+                "it records a change in progress; keep the annotation"
             );
     }
 
@@ -122,31 +134,9 @@ internal static class WorkerMetadata
             ? spec
             : null;
 
-    /// <summary>The nodes would otherwise skip the remaining phases, and be cut off from each other.</summary>
-    private static IEnumerable<Violation> FindRemovedPhase(ReviewRequest request)
-    {
-        if (
-            TextAt(request.OldObject, "metadata", "annotations", MetadataKeys.Security) is not null
-            && TextAt(request.Object, "metadata", "annotations", MetadataKeys.Security) is null
-        )
-            yield return Deny(
-                FieldPath.Metadata.Field("annotations").Key(MetadataKeys.Security),
-                "it records a change in progress; keep the annotation"
-            );
-    }
-
-    /// <summary>Without its label, a resource would survive the commit that removes it.</summary>
-    private static IEnumerable<Violation> FindRemovedSource(ReviewRequest request)
-    {
-        if (
-            TextAt(request.OldObject, "metadata", "labels", MetadataKeys.Source) is not null
-            && TextAt(request.Object, "metadata", "labels", MetadataKeys.Source) is null
-        )
-            yield return Deny(
-                FieldPath.Metadata.Field("labels").Key(MetadataKeys.Source),
-                "only an administrator may take a resource out of Git; keep the label"
-            );
-    }
+    private static bool Removes(ReviewRequest request, string map, string name) =>
+        TextAt(request.OldObject, "metadata", map, name) is not null
+        && TextAt(request.Object, "metadata", map, name) is null;
 
     private static IEnumerable<string> FindAnnotations(ReviewRequest request, ResourceKind kind) =>
         FindEntries(
@@ -231,6 +221,6 @@ internal static class WorkerMetadata
     private static string? TextAt(JsonElement json, params ReadOnlySpan<string> path) =>
         json.At(path) is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
 
-    private static Violation Deny(FieldPath path, string detail) =>
+    public static Violation Deny(FieldPath path, string detail) =>
         new(RuleId, Severity.Deny, path, FieldErrorType.Forbidden, null, detail);
 }
