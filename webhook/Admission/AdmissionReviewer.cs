@@ -71,7 +71,7 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
         const string Message = "the AdmissionReview is larger than 7 MiB";
         return ReviewParser.ReadUid(start.Slice(0, Math.Min(start.Length, 4096))) is { Length: > 0 } uid
             ? new ReviewResponse(200, ResponseWriter.WriteTooLarge(uid, Message), null)
-            : Reject(413, Message);
+            : ReviewResponse.OfText(413, Message);
     }
 
     private static ReviewResponse Review(ReadOnlySequence<byte> review, Func<ReviewRequest, ReviewResponse> handle)
@@ -82,11 +82,11 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
         {
             using var document = JsonDocument.Parse(review);
             var (request, problem) = ReviewParser.Read(document.RootElement);
-            return request is null ? Reject(400, problem!) : handle(request);
+            return request is null ? ReviewResponse.OfText(400, problem!) : handle(request);
         }
         catch (JsonException exception)
         {
-            return Reject(
+            return ReviewResponse.OfText(
                 400,
                 $"malformed AdmissionReview: invalid JSON at line {exception.LineNumber + 1}, byte "
                     + $"{exception.BytePositionInLine + 1}"
@@ -97,7 +97,7 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
                 || exception.Source == "System.Text.Json.Rethrowable"
             )
         {
-            return Reject(400, "malformed AdmissionReview: it contains invalid Unicode");
+            return ReviewResponse.OfText(400, "malformed AdmissionReview: it contains invalid Unicode");
         }
     }
 
@@ -143,18 +143,7 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
         var decision = ContainerDeletions.IsRequestedBy(request)
             ? ContainerDeletions.Decide(request, requester, Observe(), time.GetUtcNow())
             : new AdmissionValidator(getRelated(), preview, time, requester).Decide(request);
-        var summary = new ReviewSummary(
-            request.Operation,
-            KindLabel(request),
-            request.Namespace,
-            request.Name,
-            decision.IsAllowed,
-            request.IsDryRun,
-            [.. decision.Violations.Select(violation => (violation.RuleId, violation.Severity))]
-        )
-        {
-            Event = AdmissionAuditEvent.Create(request, decision),
-        };
+        var summary = Summarize(request, decision) with { Event = AdmissionAuditEvent.Create(request, decision) };
         var needsAccess =
             requester == Requester.User
             && !decision.IsAllowed
@@ -171,34 +160,29 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
 
     private static ReviewResponse Mutate(ReviewRequest request, List<JsonObject> reverts)
     {
-        JsonArray? patch = null;
-        foreach (
-            var edit in reverts.Concat(WorkerMetadata.RestoreSpec(request)).Concat(DecisionRecords.RecordUser(request))
-        )
-            (patch ??= []).Add((JsonNode)edit);
-        var summary = new ReviewSummary(
+        JsonArray patch = [.. reverts, .. WorkerMetadata.RestoreSpec(request), .. DecisionRecords.RecordUser(request)];
+        return new ReviewResponse(
+            200,
+            ResponseWriter.WriteDefaults(request.Uid, patch, reverts.Count > 0 ? [WorkerMetadata.RevertWarning] : null),
+            Summarize(request, AdmissionDecision.Allow) with
+            {
+                IsDefaulting = true,
+            }
+        );
+    }
+
+    private static ReviewSummary Summarize(ReviewRequest request, AdmissionDecision decision) =>
+        new(
             request.Operation,
             KindLabel(request),
             request.Namespace,
             request.Name,
-            IsAllowed: true,
+            decision.IsAllowed,
             request.IsDryRun,
-            []
-        )
-        {
-            IsDefaulting = true,
-        };
-        return new ReviewResponse(
-            200,
-            ResponseWriter.WriteDefaults(request.Uid, patch, reverts.Count > 0 ? [WorkerMetadata.RevertWarning] : null),
-            summary
+            [.. decision.Violations.Select(violation => (violation.RuleId, violation.Severity))]
         );
-    }
 
     /// <summary>Returns the kind for metric labels. Unknown kinds share one label value.</summary>
     private static string KindLabel(ReviewRequest request) =>
         request.SubResource == "scale" ? "Scale" : request.KnownKind?.Type.Kind ?? "other";
-
-    private static ReviewResponse Reject(int statusCode, string line) =>
-        new(statusCode, Encoding.UTF8.GetBytes(line), null);
 }

@@ -21,6 +21,10 @@ internal static class ResponseWriter
 
     private const string Failure = "Failure";
 
+    /// <summary>The version of the assembly that contains the rules, for the Kubernetes audit annotations.</summary>
+    private static readonly string RuleSetVersion = typeof(RuleSet).Assembly.GetName().Version?.ToString(3)
+        ?? "unknown";
+
     private static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
     {
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
@@ -39,7 +43,7 @@ internal static class ResponseWriter
             {
                 Status = decision.IsAllowed ? null : InvalidStatus(request, denials),
                 Warnings = warnings.IsEmpty ? null : warnings.ToArray(),
-                AuditAnnotations = new(JoinRuleIds(denials), JoinRuleIds(ruleWarnings), RuleSetVersion.Text),
+                AuditAnnotations = new(JoinRuleIds(denials), JoinRuleIds(ruleWarnings), RuleSetVersion),
             }
         );
     }
@@ -48,7 +52,7 @@ internal static class ResponseWriter
     public static byte[] WriteDefaults(string uid, JsonArray? patch, string[]? warnings)
     {
         var response = new AdmissionResponse(uid, Allowed: true) { Warnings = warnings };
-        if (patch is not null)
+        if (patch is { Count: > 0 })
             response = response with { PatchType = "JSONPatch", Patch = JsonSerializer.SerializeToUtf8Bytes(patch) };
         return Serialize(response);
     }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Rules;
@@ -15,6 +16,9 @@ public sealed record ReviewResponse(int StatusCode, ReadOnlyMemory<byte> Body, R
     internal AccessReview? Access { get; init; }
 
     public string ContentType => StatusCode == 200 ? "application/json" : "text/plain; charset=utf-8";
+
+    internal static ReviewResponse OfText(int statusCode, string line) =>
+        new(statusCode, Encoding.UTF8.GetBytes(line), null);
 }
 
 /// <summary>A summary of a request and its result. It contains no field values of the object. Immutable.</summary>

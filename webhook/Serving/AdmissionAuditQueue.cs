@@ -42,18 +42,15 @@ internal sealed class AdmissionAuditQueue(ILogger<AdmissionAuditQueue> logger, I
         await base.StopAsync(cancellationToken);
     }
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        publisher is null ? Task.CompletedTask : PublishAsync(publisher, stoppingToken);
-
-    private async Task PublishAsync(IEventPublisher eventPublisher, CancellationToken cancellationToken)
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         var isFailing = false;
-        while (await _queue.Reader.WaitToReadAsync(cancellationToken))
+        while (publisher is not null && await _queue.Reader.WaitToReadAsync(stoppingToken))
         {
             var batch = TakeBatch();
             try
             {
-                await eventPublisher.PublishAsync(batch, cancellationToken);
+                await publisher.PublishAsync(batch, stoppingToken);
                 isFailing = false;
             }
             catch (Exception exception) when (exception is not OperationCanceledException)

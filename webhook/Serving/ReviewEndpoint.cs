@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Text;
 using GitOpsKafka.Webhook.Admission;
 using GitOpsKafka.Webhook.Auditing;
 
@@ -28,7 +27,7 @@ internal sealed class ReviewEndpoint(
     public Task AuditAsync(HttpContext context) =>
         audit.Accepts(context.GetRouteValue("token") as string ?? "")
             ? HandleAsync(context, audit.RecordAsync, isCounted: false)
-            : WriteAsync(context, TextResponse(403, "only the API server can add reviews to the audit log"));
+            : WriteAsync(context, ReviewResponse.OfText(403, "only the API server can add reviews to the audit log"));
 
     /// <param name="isCounted">False if the metrics and the log get the same request from another call.</param>
     private async Task HandleAsync(
@@ -41,9 +40,9 @@ internal sealed class ReviewEndpoint(
         if (drain.IsDraining)
             context.Response.Headers.Connection = "close";
         if (!context.Request.IsHttps)
-            await WriteAsync(context, TextResponse(404, "AdmissionReviews are accepted only over HTTPS"));
+            await WriteAsync(context, ReviewResponse.OfText(404, "AdmissionReviews are accepted only over HTTPS"));
         else if (!IsJson(context.Request))
-            await WriteAsync(context, TextResponse(415, "the Content-Type must be application/json"));
+            await WriteAsync(context, ReviewResponse.OfText(415, "the Content-Type must be application/json"));
         else
             await RespondAsync(context, handleReview, start, isCounted);
     }
@@ -65,7 +64,7 @@ internal sealed class ReviewEndpoint(
             // An internal error is not a denial. The webhook's failure policy decides the outcome, and the log has the
             // details.
             logger.ReviewFailed(exception, context.TraceIdentifier);
-            response = TextResponse(
+            response = ReviewResponse.OfText(
                 500,
                 $"internal error {context.TraceIdentifier}; see the webhook's log for details"
             );
@@ -111,9 +110,6 @@ internal sealed class ReviewEndpoint(
     private static bool IsJson(HttpRequest request) =>
         request.ContentType is { } type
         && type.Split(';')[0].Trim().Equals("application/json", StringComparison.OrdinalIgnoreCase);
-
-    private static ReviewResponse TextResponse(int statusCode, string line) =>
-        new(statusCode, Encoding.UTF8.GetBytes(line), null);
 
     private static async Task WriteAsync(HttpContext context, ReviewResponse response)
     {
