@@ -36,26 +36,19 @@ internal sealed record LiveWebhookConfiguration(ObjectKey Key, string Version, I
     /// <c>webhooks</c> by name.
     /// </summary>
     /// <param name="trusted">The CAs in PEM format.</param>
-    public KubeObject WithCaBundle(string trusted) =>
-        KubeObject.Of(
-            Key.Type,
-            new JsonObject
+    public KubeObject WithCaBundle(string trusted)
+    {
+        var bundle = Convert.ToBase64String(Encoding.UTF8.GetBytes(trusted));
+        var json = Key.Type.NewObject(new JsonObject { ["name"] = Key.Name, ["resourceVersion"] = Version });
+        json["webhooks"] = new JsonArray([
+            .. Webhooks.Select(webhook => new JsonObject
             {
-                ["apiVersion"] = Key.Type.ApiVersion,
-                ["kind"] = Key.Type.Kind,
-                ["metadata"] = new JsonObject { ["name"] = Key.Name, ["resourceVersion"] = Version },
-                ["webhooks"] = new JsonArray([
-                    .. Webhooks.Select(webhook => new JsonObject
-                    {
-                        ["name"] = webhook.Name,
-                        ["clientConfig"] = new JsonObject
-                        {
-                            ["caBundle"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(trusted)),
-                        },
-                    }),
-                ]),
-            }
-        );
+                ["name"] = webhook.Name,
+                ["clientConfig"] = new JsonObject { ["caBundle"] = bundle },
+            }),
+        ]);
+        return KubeObject.Of(Key.Type, json);
+    }
 }
 
 /// <summary>One webhook of a configuration.</summary>

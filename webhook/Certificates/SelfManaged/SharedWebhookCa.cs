@@ -110,30 +110,21 @@ internal sealed record SharedWebhookCa(
     public SharedWebhookCa WithoutOldCas() => this with { Trusted = Trusted[..1] };
 
     /// <summary>Returns the Secret to apply.</summary>
-    public KubeObject ToSecret(ObjectKey key) =>
-        KubeObject.Of(
-            key.Type,
-            new JsonObject
-            {
-                ["apiVersion"] = key.Type.ApiVersion,
-                ["kind"] = key.Type.Kind,
-                ["metadata"] = new JsonObject
-                {
-                    ["name"] = key.Name,
-                    ["namespace"] = key.Namespace,
-                    ["resourceVersion"] = Version,
-                    ["annotations"] = HandledRequest is null
-                        ? new JsonObject()
-                        : new JsonObject { [CertificateAnnotations.HandledRequest] = HandledRequest },
-                },
-                ["data"] = new JsonObject
-                {
-                    [CertificateFile] = Encode(TrustedPem),
-                    [KeyFile] = Encode(Key?.Reveal() ?? ""),
-                    [ReplicasFile] = Encode(string.Join('\n', Replicas)),
-                },
-            }
-        );
+    public KubeObject ToSecret(ObjectKey key)
+    {
+        var json = key.NewObject();
+        json["metadata"]!["resourceVersion"] = Version;
+        json["metadata"]!["annotations"] = HandledRequest is null
+            ? new JsonObject()
+            : new JsonObject { [CertificateAnnotations.HandledRequest] = HandledRequest };
+        json["data"] = new JsonObject
+        {
+            [CertificateFile] = Encode(TrustedPem),
+            [KeyFile] = Encode(Key?.Reveal() ?? ""),
+            [ReplicasFile] = Encode(string.Join('\n', Replicas)),
+        };
+        return KubeObject.Of(key.Type, json);
+    }
 
     private static string Encode(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
 }

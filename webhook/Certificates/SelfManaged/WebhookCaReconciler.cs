@@ -30,13 +30,6 @@ internal sealed class WebhookCaReconciler(
         options.Value.ConfigurationName
     );
 
-    /// <summary>This configuration is optional, because users may disable defaulting.</summary>
-    private readonly ObjectKey _mutatingConfiguration = new(
-        ResourceType.MutatingWebhookConfigurations,
-        "",
-        options.Value.ConfigurationName
-    );
-
     private Certificate? _served;
     private string? _trustedKeyId;
     private long _trustedSince;
@@ -49,10 +42,7 @@ internal sealed class WebhookCaReconciler(
         for (var steps = 0; steps < MaxSteps; steps++)
         {
             // Read the configurations before the Secret, so that a caBundle is never overwritten with older data.
-            var configurations = await GetConfigurationsAsync(
-                [_validatingConfiguration, _mutatingConfiguration],
-                cancellationToken
-            );
+            var configurations = await GetConfigurationsAsync(cancellationToken);
             var validating = configurations.FirstOrDefault(configuration =>
                 configuration.Key == _validatingConfiguration
             );
@@ -80,12 +70,13 @@ internal sealed class WebhookCaReconciler(
     }
 
     private async Task<ImmutableArray<LiveWebhookConfiguration>> GetConfigurationsAsync(
-        ImmutableArray<ObjectKey> keys,
         CancellationToken cancellationToken
     )
     {
         var found = ImmutableArray.CreateBuilder<LiveWebhookConfiguration>();
-        foreach (var key in keys)
+        // This configuration is optional, because users may disable defaulting.
+        var mutating = _validatingConfiguration with { Type = ResourceType.MutatingWebhookConfigurations };
+        foreach (var key in new[] { _validatingConfiguration, mutating })
         {
             if (await kubernetes.GetAsync(key, cancellationToken) is not { } live)
                 continue;
