@@ -27,7 +27,6 @@ internal sealed class OneTimeBackup : IDisposable
     private readonly ShardCopier _copier;
     private readonly CaptureMonitor _monitor;
     private readonly CaptureRounds _rounds;
-    private readonly CheckpointTriggers _triggers;
 
     /// <param name="repository">The result of <see cref="BackupRepository.OpenOrCreateAsync"/>.</param>
     public OneTimeBackup(
@@ -43,7 +42,6 @@ internal sealed class OneTimeBackup : IDisposable
         _client = client;
         _settings = settings;
         _time = time;
-        _triggers = new CheckpointTriggers(time);
         _copier = new ShardCopier(client, settings.Compress, metrics, time);
         _monitor = new CaptureMonitor(metrics, stallThreshold: RetryPause, NullLogger.Instance);
         _rounds = new CaptureRounds(
@@ -98,8 +96,7 @@ internal sealed class OneTimeBackup : IDisposable
         while (true)
         {
             var isLastAttempt = waitingSince is { } since && _time.GetElapsedTime(since) >= Timeout;
-            _triggers.Receive(new SyncRequest { Commit = Commit, CheckpointRequest = request });
-            var isAdvancing = await TryRoundAsync(isLastAttempt, cancellationToken);
+            var isAdvancing = await TryRoundAsync(new CheckpointRequest(request), isLastAttempt, cancellationToken);
             OnRound(Status);
             if (isAdvancing)
             {
@@ -162,15 +159,18 @@ internal sealed class OneTimeBackup : IDisposable
         new(_client, limits with { BytesPerSecond = _settings.MaxBytesPerSecond }, _time);
 
     /// <returns>Whether the round copied a part of a backlog, so that the next one can start immediately.</returns>
-    private async Task<bool> TryRoundAsync(bool isLastAttempt, CancellationToken cancellationToken)
+    private async Task<bool> TryRoundAsync(
+        CheckpointRequest request,
+        bool isLastAttempt,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
             var writer = await BackupWriter.OpenAsync(_repository, cancellationToken);
             EarlierTopics ??= writer.Last?.Topics ?? [];
             await _monitor.LoadAsync(_repository, writer.Last, cancellationToken);
-            var (commit, requests) = _triggers.BeginRound();
-            var result = await _rounds.RunAsync(_repository, writer, commit, requests, cancellationToken);
+            var result = await _rounds.RunAsync(_repository, writer, Commit, [request], cancellationToken);
             return result.HasBacklog && result.Checkpoint.Packs.Count > 0;
         }
         catch (BackupException failure) when (!isLastAttempt && IsTemporary(failure))
