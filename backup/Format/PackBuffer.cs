@@ -31,8 +31,7 @@ internal sealed class PackBuffer(int targetLength) : IDisposable
         _length == 0
         || (long)_length + _index.WrittenCount + FrameCodec.MaxLength(block.Records.Length) <= targetLength;
 
-    /// <summary>Adds a block and returns its stored size.</summary>
-    public int Add(FrameCodec codec, HistoryKey history, BlockBuilder block, bool compress)
+    public void Add(FrameCodec codec, HistoryKey history, BlockBuilder block, bool compress)
     {
         var frame = Reserve(FrameCodec.MaxLength(block.Records.Length));
         frame = frame[..codec.Encode(Key, _length, block.Records, compress, frame)];
@@ -55,7 +54,6 @@ internal sealed class PackBuffer(int targetLength) : IDisposable
         _topicIds.Add(history.TopicId);
         _records += block.RecordCount;
         _length += frame.Length;
-        return frame.Length;
     }
 
     /// <summary>Appends the index and the footer.</summary>

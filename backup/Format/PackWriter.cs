@@ -31,9 +31,6 @@ internal sealed class PackWriter(
     /// <summary>The size of the added records before the backup's own compression, in bytes.</summary>
     public long RawBytes { get; private set; }
 
-    /// <summary>The size of the added blocks as they are stored, in bytes.</summary>
-    public long StoredBytes { get; private set; }
-
     /// <summary>The packs whose upload has begun, whether or not it succeeded.</summary>
     public IReadOnlyList<PackReference> Started => _packs;
 
@@ -57,7 +54,7 @@ internal sealed class PackWriter(
         }
 
         RawBytes += block.Records.Length;
-        StoredBytes += pack.Add(_codec, history, block, compress && !block.IsAlreadyCompressed);
+        pack.Add(_codec, history, block, compress && !block.IsAlreadyCompressed);
         block.Clear();
     }
 
