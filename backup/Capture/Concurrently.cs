@@ -8,19 +8,17 @@ internal static class Concurrently
     /// ended.
     /// </summary>
     /// <param name="run">Runs the part with the given index.</param>
-    public static async Task<T[]> RunAsync<T>(
+    public static Task RunAsync(
         int count,
-        Func<int, CancellationToken, Task<T>> run,
+        Func<int, CancellationToken, ValueTask> run,
         CancellationToken cancellationToken
     )
     {
-        var results = new T[count];
         var options = new ParallelOptions
         {
             MaxDegreeOfParallelism = Math.Max(count, 1),
             CancellationToken = cancellationToken,
         };
-        await Parallel.ForAsync(0, count, options, async (index, token) => results[index] = await run(index, token));
-        return results;
+        return Parallel.ForAsync(0, count, options, run);
     }
 }

@@ -69,9 +69,11 @@ internal sealed class ShardCopier(ClusterClient client, bool compress, CaptureMe
         var isLarge = request.Tasks.Sum(task => task.End - task.From) >= MinOffsetsForLanes;
         var parts = CopyTask.Distribute(request.Tasks, isLarge ? MaxLanes : 1);
         var writers = new PackWriter?[parts.Count];
+        var results = new CopyResult[parts.Count];
         try
         {
-            return CopyResult.Merge(await Concurrently.RunAsync(parts.Count, CopyPartAsync, cancellationToken));
+            await Concurrently.RunAsync(parts.Count, CopyPartAsync, cancellationToken);
+            return CopyResult.Merge(results);
         }
         catch
         {
@@ -79,11 +81,11 @@ internal sealed class ShardCopier(ClusterClient client, bool compress, CaptureMe
             throw;
         }
 
-        async Task<CopyResult> CopyPartAsync(int index, CancellationToken token)
+        async ValueTask CopyPartAsync(int index, CancellationToken token)
         {
             await using var packs = new PackWriter(repository, request.Sequence, compress);
             writers[index] = packs;
-            return await _lanes[index].CopyAsync(parts[index], packs, request.Duration, limiter, token);
+            results[index] = await _lanes[index].CopyAsync(parts[index], packs, request.Duration, limiter, token);
         }
     }
 }

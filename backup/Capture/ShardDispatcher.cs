@@ -37,7 +37,7 @@ internal sealed class ShardDispatcher(ShardCopier local, IReadOnlyList<IRemoteSh
             throw;
         }
 
-        async Task<CopyResult?> CopyPartAsync(int index, CancellationToken token)
+        async ValueTask CopyPartAsync(int index, CancellationToken token)
         {
             var part = request with { Tasks = parts[index], MaxBytesPerSecond = shares?[index] };
             try
@@ -51,8 +51,6 @@ internal sealed class ShardDispatcher(ShardCopier local, IReadOnlyList<IRemoteSh
             {
                 failures[index] = failure.ToFault();
             }
-
-            return results[index];
         }
     }
 

@@ -43,7 +43,7 @@ internal sealed record BackupFormat
             CreatedAt = DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds()),
             KeyId = key?.Id,
         };
-        return format with { Checksum = format.ComputeChecksum() };
+        return format.WithChecksum();
     }
 
     /// <param name="location">The root of the backup, for messages.</param>
@@ -76,17 +76,9 @@ internal sealed record BackupFormat
     }
 
     /// <summary>Returns the same backup in the current version, in which all older objects are still valid.</summary>
-    public BackupFormat Upgrade()
-    {
-        var format = this with { Version = CurrentVersion };
-        return format with { Checksum = format.ComputeChecksum() };
-    }
+    public BackupFormat Upgrade() => (this with { Version = CurrentVersion }).WithChecksum();
 
-    public BackupFormat WithOwner(string owner)
-    {
-        var format = this with { Owner = owner };
-        return format with { Checksum = format.ComputeChecksum() };
-    }
+    public BackupFormat WithOwner(string owner) => (this with { Owner = owner }).WithChecksum();
 
     /// <exception cref="BackupException">The key is not that of the backup.</exception>
     public void CheckKey(EncryptionKey? key, string location)
@@ -116,6 +108,8 @@ internal sealed record BackupFormat
             );
         }
     }
+
+    private BackupFormat WithChecksum() => this with { Checksum = ComputeChecksum() };
 
     private string ComputeChecksum() =>
         Hashes.Hex(Encoding.UTF8.GetBytes($"{Version}\n{Id}\n{Owner}\n{CreatedAt.ToUnixTimeSeconds()}\n{KeyId}"));

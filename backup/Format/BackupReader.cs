@@ -6,28 +6,20 @@ namespace GitOpsKafka.Backup.Format;
 /// Reads the checkpoints and indexes that a backup had when the reader was opened. <see cref="BlockReader"/> reads the
 /// records. Every failure is a <see cref="BackupException"/>. Thread-safe.
 /// </summary>
-internal sealed class BackupReader
+internal sealed class BackupReader(BackupRepository repository, Timeline timeline)
 {
-    private readonly Timeline _timeline;
-    private readonly RetainedBlocks _retained;
+    private readonly RetainedBlocks _retained = new(timeline.Horizon);
 
-    public BackupReader(BackupRepository repository, Timeline timeline)
-    {
-        Repository = repository;
-        _timeline = timeline;
-        _retained = new RetainedBlocks(timeline.Horizon);
-    }
-
-    public BackupRepository Repository { get; }
+    public BackupRepository Repository => repository;
 
     /// <summary>The oldest retained checkpoint.</summary>
-    public long FirstSequence => _timeline.Horizon.FirstCheckpoint;
+    public long FirstSequence => timeline.Horizon.FirstCheckpoint;
 
     /// <summary>The newest checkpoint, or 0 if there is none.</summary>
-    public long LastSequence => _timeline.Last;
+    public long LastSequence => timeline.Last;
 
     /// <summary>The damaged objects that this reader has found so far, even if no record is lost with them.</summary>
-    public IReadOnlyList<DamagedObject> DamagedObjects => _timeline.Log.Objects;
+    public IReadOnlyList<DamagedObject> DamagedObjects => timeline.Log.Objects;
 
     /// <summary>Opens a backup without writing to it. Retention may delete the oldest objects meanwhile.</summary>
     public static async Task<BackupReader> OpenAsync(
@@ -60,8 +52,8 @@ internal sealed class BackupReader
         var checkpoints = new List<CheckpointInfo>();
         var topics = new TopicSpanList();
         var lost = new List<LostCheckpoints>();
-        var sources = _timeline.Sources.Where(source => source.Last >= FirstSequence);
-        await foreach (var segment in _timeline.ReadAsync(sources, _timeline.Log.Add, cancellationToken))
+        var sources = timeline.Sources.Where(source => source.Last >= FirstSequence);
+        await foreach (var segment in timeline.ReadAsync(sources, timeline.Log.Add, cancellationToken))
         {
             if (segment.Loss is { } loss && loss.Last >= FirstSequence)
                 lost.Add(loss);
@@ -69,7 +61,7 @@ internal sealed class BackupReader
             topics.AddRange(segment.Topics.Where(span => span.Last >= FirstSequence));
         }
 
-        foreach (var error in _timeline.Log.Errors)
+        foreach (var error in timeline.Log.Errors)
             onDamage?.Invoke(error);
         return new BackupListing(checkpoints, topics.Spans) { Lost = lost };
     }
@@ -77,7 +69,7 @@ internal sealed class BackupReader
     public async Task<Checkpoint> ReadCheckpointAsync(long sequence, CancellationToken cancellationToken)
     {
         if (sequence >= FirstSequence && sequence <= LastSequence)
-            return await _timeline.ReadCheckpointAsync(sequence, cancellationToken);
+            return await timeline.ReadCheckpointAsync(sequence, cancellationToken);
 
         var retained = LastSequence == 0 ? "It has none yet" : $"It has {FirstSequence} to {LastSequence}";
         throw new BackupException(
@@ -123,7 +115,7 @@ internal sealed class BackupReader
                 partition.NextOffset,
                 onLoss
             );
-        return new HistoryScan(_timeline, checkpoint.Sequence, cursors) { FromSequence = fromSequence }
+        return new HistoryScan(timeline, checkpoint.Sequence, cursors) { FromSequence = fromSequence }
             .ListAsync(cancellationToken)
             .Where(_retained.Contains);
     }

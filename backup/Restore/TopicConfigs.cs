@@ -106,12 +106,8 @@ internal static class TopicConfigs
             .ToDictionary(key => key, string? (key) => config.GetValueOrDefault(key), StringComparer.Ordinal);
 
     /// <summary>Returns the size of the batches for a topic, which stays within the topic's own limits.</summary>
-    public static int BatchBytes(IReadOnlyDictionary<string, string> config)
-    {
-        var maxBatch = Number(config, "max.message.bytes") ?? DefaultBatchBytes;
-        var segment = Number(config, "segment.bytes") ?? DefaultBatchBytes;
-        return (int)Math.Min(DefaultBatchBytes, Math.Min(maxBatch, segment));
-    }
+    public static int BatchBytes(IReadOnlyDictionary<string, string> config) =>
+        (int)Math.Min(DefaultBatchBytes, MaxBatchBytes(config));
 
     /// <summary>Returns the size of the largest batch that a topic accepts.</summary>
     public static long MaxBatchBytes(IReadOnlyDictionary<string, string> config) =>
