@@ -19,6 +19,10 @@ internal static class Json
     public static JsonObject? Map(IEnumerable<InputField> entries, Func<InputField, JsonNode?> convert) =>
         Object(entries.Select(entry => (entry.Name, convert(entry))));
 
+    /// <summary>Copies fields that keep their names. Returns null if none of them has a value.</summary>
+    public static JsonObject? Copy(InputField owner, params IEnumerable<string> names) =>
+        Object(names.Select(name => (name, owner[name].Copy())));
+
     public static JsonArray? List(params IEnumerable<JsonNode?> items)
     {
         JsonNode?[] present = [.. items.Where(item => item is not null)];

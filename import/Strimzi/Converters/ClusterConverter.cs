@@ -90,11 +90,7 @@ internal sealed class ClusterConverter(Conversion conversion, StrimziResource ka
             $"{kafka.LocationOf(kafka.Root)}{kafka} has no list in spec.kafka.listeners; add its listeners"
         );
 
-    private static JsonObject? ConvertRack(InputField rack)
-    {
-        var json = Json.Object(("topologyKey", rack["topologyKey"].Copy()));
-        return rack["type"].CarryTo(json);
-    }
+    private static JsonObject? ConvertRack(InputField rack) => rack["type"].CarryTo(Json.Copy(rack, "topologyKey"));
 
     private JsonObject? ConvertConfig(KafkaVersion version) =>
         Json.Map(Spec["config"].Entries(), entry => ConvertSetting(version, entry));

@@ -96,11 +96,7 @@ internal sealed class ExternalAccessConverter(ConversionOptions options, InputFi
     {
         if (parent["kind"].Text is not (null or "Gateway"))
             return parent.Drop("the parent of a route must be a Gateway");
-        var json = Json.Object(
-            ("name", parent["name"].Copy()),
-            ("namespace", parent["namespace"].Copy()),
-            ("sectionName", parent["sectionName"].Copy())
-        );
+        var json = Json.Copy(parent, "name", "namespace", "sectionName");
         return parent["group"].CarryTo(parent["kind"].CarryTo(json));
     }
 
@@ -170,27 +166,22 @@ internal sealed class ExternalAccessConverter(ConversionOptions options, InputFi
             return null;
         }
 
-        if (nodes.PooledBrokerIds is { } pooledIds)
-            return ConvertPooledNodePorts(pooledIds, ports);
-        if (ports is not [{ Integer: { } first }, ..] || ports.Where((port, i) => port.Integer != first + i).Any())
-            return null;
-        JsonNode json = first;
+        JsonNode? json = nodes.PooledBrokerIds is { } pooledIds ? FindPooledBasePort(pooledIds) : FindFirstPort(ports);
         ports.ForEach(port => port.CarryTo(json));
         return json;
     }
 
+    private static int? FindFirstPort(List<InputField> ports) =>
+        ports is [{ Integer: { } first }, ..] && !ports.Where((port, i) => port.Integer != first + i).Any()
+            ? first
+            : null;
+
     /// <summary>Keeps the ports only if every broker keeps its ID, and all ports are one base plus that ID.</summary>
-    private JsonNode? ConvertPooledNodePorts(IReadOnlySet<int> ids, List<InputField> ports)
+    private int? FindPooledBasePort(IReadOnlySet<int> ids)
     {
         var bases = Brokers.Select(broker => broker["nodePort"].Integer - broker["broker"].Integer).Distinct().ToList();
-        if (bases is [> 0 and { } basePort] && ids.SetEquals(Brokers.Select(broker => broker["broker"].Integer ?? -1)))
-        {
-            JsonNode json = basePort;
-            ports.ForEach(port => port.CarryTo(json));
-            return json;
-        }
-
-        return null;
+        var keepsIds = ids.SetEquals(Brokers.Select(broker => broker["broker"].Integer ?? -1));
+        return bases is [> 0 and var basePort] && keepsIds ? basePort : null;
     }
 
     /// <summary>

@@ -118,8 +118,7 @@ internal static class PodConverter
         );
     }
 
-    private static JsonObject? ConvertAmounts(InputField amounts) =>
-        Json.Object(("cpu", amounts["cpu"].Copy()), ("memory", amounts["memory"].Copy()));
+    private static JsonObject? ConvertAmounts(InputField amounts) => Json.Copy(amounts, "cpu", "memory");
 
     private static JsonNode? ConvertLabel(InputField label) =>
         ReservedPodNames.IsLabel(label.Name) ? label.Drop(ReservedReason) : label.Copy();

@@ -138,10 +138,5 @@ internal sealed class UserConverter(Conversion conversion, StrimziResource user)
     }
 
     private static JsonObject? ConvertQuotas(InputField quotas) =>
-        Json.Object(
-            ("producerByteRate", quotas["producerByteRate"].Copy()),
-            ("consumerByteRate", quotas["consumerByteRate"].Copy()),
-            ("requestPercentage", quotas["requestPercentage"].Copy()),
-            ("controllerMutationRate", quotas["controllerMutationRate"].Copy())
-        );
+        Json.Copy(quotas, "producerByteRate", "consumerByteRate", "requestPercentage", "controllerMutationRate");
 }
