@@ -72,7 +72,8 @@ internal sealed class SessionOpener(
             var lifetime = settings.Sasl is { } sasl
                 ? await SaslAuthentication.AuthenticateAsync(connection, sasl, token?.Value, cancellationToken)
                 : null;
-            return new BrokerSession(connection, await BrokerSession.ReadVersionsAsync(connection, cancellationToken))
+            var versions = await connection.ExchangeAsync(ApiVersionsMessage.InitialRequest, cancellationToken);
+            return new BrokerSession(connection, ApiVersionsMessage.ReadResponse(versions))
             {
                 HasExpired = () => time.GetElapsedTime(startedAt) >= lifetime * UsableLifetime,
                 ExplainFirstFailure = settings.Sasl is null && probe is not null ? probe.ThrowIfSaslAsync : null,

@@ -19,9 +19,8 @@ internal sealed class BrokerCalls
     private readonly TimeSpan _timeout;
 
     /// <summary>Creates a client that opens a new connection for each request.</summary>
-    /// <param name="security">Null for plaintext connections without authentication.</param>
     /// <param name="timeout">The timeout for one broker.</param>
-    public BrokerCalls(ClientSecurity? security, TimeSpan timeout, IPortForwarder? forwarder = null)
+    public BrokerCalls(ClientSecurity security, TimeSpan timeout, IPortForwarder? forwarder = null)
     {
         _security = security;
         _timeout = timeout;
@@ -164,7 +163,7 @@ internal sealed class BrokerCalls
         {
             if (_pool is not null)
                 return await _pool.SendAsync(broker, request, deadline.Token);
-            using var session = await BrokerSession.OpenAsync(broker, _security, _forwarder, deadline.Token);
+            using var session = await _security!.OpenAsync(broker, _forwarder, deadline.Token);
             return await session.SendAsync(request, deadline.Token);
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)

@@ -1,7 +1,3 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Network;
-
 namespace GitOpsKafka.Kafka.Protocol;
 
 /// <summary>
@@ -27,37 +23,6 @@ internal sealed class BrokerSession(BrokerConnection connection, BrokerVersions 
     /// has muted it for a quota. A write on a muted connection could be applied long after its timeout.
     /// </summary>
     public bool IsClosed => _isMuted || HasExpired?.Invoke() == true || connection.IsClosed;
-
-    /// <summary>Connects to a broker, authenticates and reads its API versions.</summary>
-    /// <param name="security">Null for a plaintext connection without authentication.</param>
-    public static async Task<BrokerSession> OpenAsync(
-        BrokerView broker,
-        ClientSecurity? security,
-        IPortForwarder? forwarder,
-        CancellationToken cancellationToken
-    )
-    {
-        if (security is not null)
-            return await security.OpenAsync(broker, forwarder, cancellationToken);
-        var opened = await BrokerConnection.OpenAsync(broker.Host, broker.Port, forwarder, cancellationToken);
-        try
-        {
-            return new BrokerSession(opened, await ReadVersionsAsync(opened, cancellationToken));
-        }
-        catch
-        {
-            opened.Dispose();
-            throw;
-        }
-    }
-
-    public static async Task<BrokerVersions> ReadVersionsAsync(
-        BrokerConnection opened,
-        CancellationToken cancellationToken
-    ) =>
-        ApiVersionsMessage.ReadResponse(
-            await opened.ExchangeAsync(ApiVersionsMessage.InitialRequest, cancellationToken)
-        );
 
     /// <summary>Sends the request in the highest version that both sides support.</summary>
     /// <exception cref="UnsupportedApiVersionException">There is no common version.</exception>

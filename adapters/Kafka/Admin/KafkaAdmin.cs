@@ -32,11 +32,13 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     private readonly KafkaBrokerSettings _settings;
     private readonly KafkaHealth _health;
     private readonly KafkaPlacement _placement;
-    private readonly KafkaMembership _membership;
+    private readonly ControllerCalls _controller;
+    private readonly TimeSpan _controllerTimeout;
     private readonly KafkaControllers _controllers;
     private readonly KafkaLoggers _loggers;
     private readonly ZooKeeperMetadata _zooKeeper;
     private readonly KafkaFeatures _features;
+    private readonly KafkaUserReader _userReader;
     private readonly KafkaUsers _users;
     private readonly KafkaUserProbe _userProbe;
     private readonly KafkaLoginProbe _loginProbe;
@@ -71,30 +73,33 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         _metadata = new KafkaMetadata(endpoint.Bootstrap, BrokerCalls.Pooled(_pool, timeout / 3));
         _topics = new KafkaTopics(_metadata);
         var calls = BrokerCalls.Pooled(_pool, timeout);
-        var controller = new ControllerCalls(calls, DescribeClusterAsync);
-        _topicWrites = new KafkaTopicWrites(controller, _metadata, timeout);
+        var shortCalls = BrokerCalls.Pooled(_pool, timeout / 3);
+        var unpooledCalls = new BrokerCalls(security, timeout / 3, forwarder);
+        _controller = new ControllerCalls(calls, DescribeClusterAsync);
+        _controllerTimeout = timeout / 2;
+        _topicWrites = new KafkaTopicWrites(_controller, _metadata, timeout);
         _settings = new KafkaBrokerSettings(calls);
         _placement = new KafkaPlacement(_metadata, calls, DescribeClusterAsync, timeout);
-        _controllers = new KafkaControllers(new BrokerCalls(security, timeout / 3, forwarder));
-        _membership = new KafkaMembership(calls, _controllers, DescribeClusterAsync, timeout);
-        _loggers = new KafkaLoggers(new BrokerCalls(security, timeout / 3, forwarder));
+        _controllers = new KafkaControllers(unpooledCalls);
+        _loggers = new KafkaLoggers(unpooledCalls);
         _zooKeeper = new ZooKeeperMetadata(timeout / 3, forwarder);
-        _features = new KafkaFeatures(calls, DescribeClusterAsync, timeout);
-        _users = new KafkaUsers(_metadata, controller);
+        _features = new KafkaFeatures(calls, DescribeClusterAsync);
+        _userReader = new KafkaUserReader(_metadata);
+        _users = new KafkaUsers(_metadata, _controller);
         _userProbe = new KafkaUserProbe(_metadata, calls);
         _loginProbe = new KafkaLoginProbe(_metadata, endpoint.IsExternal, timeout / 3, forwarder);
-        _groupAdmin = new KafkaGroupAdmin(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
-        _groups = new KafkaGroups(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
-        _offsets = new KafkaOffsets(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
+        _groupAdmin = new KafkaGroupAdmin(_metadata, shortCalls);
+        _groups = new KafkaGroups(_metadata, shortCalls);
+        _offsets = new KafkaOffsets(_metadata, shortCalls);
         _health = new KafkaHealth(
             _metadata,
-            new BrokerCalls(security, timeout / 3, forwarder: forwarder),
+            unpooledCalls,
             new BrokerCalls(security, timeout < MaxHealthTimeout ? timeout : MaxHealthTimeout, forwarder: forwarder)
         );
 
         async Task<BrokerSession> OpenAsync(BrokerView broker, CancellationToken cancellationToken)
         {
-            var session = await BrokerSession.OpenAsync(broker, security, forwarder, cancellationToken);
+            var session = await security.OpenAsync(broker, forwarder, cancellationToken);
             return endpoint.Pin is { } pin ? await pin.AdmitAsync(broker, session, cancellationToken) : session;
         }
     }
@@ -125,7 +130,7 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     ) => _topics.ListPartitionsAsync(topics, cancellationToken);
 
     public Task<UserListing> ListUsersAsync(string? name, CancellationToken cancellationToken) =>
-        _users.ListAsync(name, cancellationToken);
+        _userReader.ListAsync(name, cancellationToken);
 
     public async Task<bool> HasBrokerConfigAsync(string name, CancellationToken cancellationToken) =>
         await _settings.HasAsync((await DescribeClusterAsync(cancellationToken)).Brokers[0], name, cancellationToken);
@@ -243,17 +248,17 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     ) => _placement.DescribeLogDirsAsync(cancellationToken);
 
     public Task<QuorumView> DescribeQuorumAsync(CancellationToken cancellationToken) =>
-        _membership.DescribeQuorumAsync(cancellationToken);
+        _controller.RequestAsync(QuorumMessage.Request, cancellationToken);
 
     public Task AddVoterAsync(string clusterId, NewVoter voter, CancellationToken cancellationToken) =>
-        _membership.AddVoterAsync(clusterId, voter, cancellationToken);
+        _controller.RequestAsync(VoterMessage.Add(clusterId, voter, _controllerTimeout), cancellationToken);
 
     public Task RemoveVoterAsync(
         string clusterId,
         int id,
         DirectoryId directory,
         CancellationToken cancellationToken
-    ) => _membership.RemoveVoterAsync(clusterId, id, directory, cancellationToken);
+    ) => _controller.RequestAsync(VoterMessage.Remove(clusterId, id, directory), cancellationToken);
 
     public Task<QuorumView> DescribeControllersAsync(
         ImmutableArray<BrokerView> controllers,
@@ -261,14 +266,23 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     ) => _controllers.DescribeQuorumAsync(controllers, cancellationToken);
 
     public Task AddVoterDirectlyAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken) =>
-        _membership.AddVoterDirectlyAsync(quorum, voter, cancellationToken);
+        _controllers.RequestLeaderAsync(
+            quorum,
+            VoterMessage.Add(quorum.ClusterId, voter, _controllerTimeout),
+            cancellationToken
+        );
 
     public Task RemoveVoterDirectlyAsync(
         QuorumAddress quorum,
         int id,
         DirectoryId directory,
         CancellationToken cancellationToken
-    ) => _membership.RemoveVoterDirectlyAsync(quorum, id, directory, cancellationToken);
+    ) =>
+        _controllers.RequestLeaderAsync(
+            quorum,
+            VoterMessage.Remove(quorum.ClusterId, id, directory),
+            cancellationToken
+        );
 
     public Task<ZooKeeperView> DescribeZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
         _zooKeeper.DescribeAsync(address, cancellationToken);
@@ -290,10 +304,10 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     public Task<ImmutableArray<int>> RefreshRemovedControllersAsync(
         QuorumAddress quorum,
         CancellationToken cancellationToken
-    ) => _membership.RefreshRemovedControllersAsync(quorum, cancellationToken);
+    ) => _controllers.RefreshRemovedControllersAsync(quorum, cancellationToken);
 
     public Task<bool> UnregisterBrokerAsync(int id, CancellationToken cancellationToken) =>
-        _membership.UnregisterBrokerAsync(id, cancellationToken);
+        _controller.RequestAsync(UnregisterMessage.Create(id), cancellationToken);
 
     public Task<FeaturesView> DescribeFeaturesAsync(CancellationToken cancellationToken) =>
         _features.DescribeFeaturesAsync(cancellationToken);
@@ -302,12 +316,16 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         IReadOnlyDictionary<string, int> levels,
         bool validateOnly,
         CancellationToken cancellationToken
-    ) => _features.UpgradeFeaturesAsync(levels, validateOnly, cancellationToken);
+    ) =>
+        _controller.RequestAsync(
+            UpdateFeaturesMessage.Create(levels, validateOnly, _controllerTimeout),
+            cancellationToken
+        );
 
     public Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
         string? name,
         CancellationToken cancellationToken
-    ) => _users.DescribeUsersAsync(name, cancellationToken);
+    ) => _userReader.DescribeAsync(name, cancellationToken);
 
     public Task SetPasswordAsync(string user, Password password, int iterations, CancellationToken cancellationToken) =>
         _users.SetPasswordAsync(user, password, iterations, cancellationToken);

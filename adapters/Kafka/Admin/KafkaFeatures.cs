@@ -2,20 +2,12 @@ using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka.Admin;
 
-/// <summary>Reads and upgrades feature levels. Thread-safe.</summary>
-/// <param name="timeout">The timeout of one request.</param>
-internal sealed class KafkaFeatures(
-    BrokerCalls calls,
-    Func<CancellationToken, Task<KafkaView>> describeCluster,
-    TimeSpan timeout
-) : IKafkaFeatures
+/// <summary>Reads the feature levels of all brokers. Thread-safe.</summary>
+internal sealed class KafkaFeatures(BrokerCalls calls, Func<CancellationToken, Task<KafkaView>> describeCluster)
 {
-    private readonly ControllerCalls _controller = new(calls, describeCluster);
-
     /// <summary>
     /// Takes the finalized features from the broker with the highest epoch, because a broker may lag behind the others.
     /// </summary>
@@ -37,12 +29,6 @@ internal sealed class KafkaFeatures(
             responses.ToImmutableSortedDictionary(broker => broker.Key, broker => SupportedFeatures(broker.Value))
         );
     }
-
-    public Task UpgradeFeaturesAsync(
-        IReadOnlyDictionary<string, int> levels,
-        bool validateOnly,
-        CancellationToken cancellationToken
-    ) => _controller.RequestAsync(UpdateFeaturesMessage.Create(levels, validateOnly, timeout / 2), cancellationToken);
 
     private static Observed<ImmutableSortedDictionary<string, FeatureLevels>> SupportedFeatures(
         Observed<BrokerVersions> response

@@ -3,22 +3,20 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka.Admin;
 
 /// <summary>
-/// Reads and alters SCRAM credentials, ACLs and quotas, and combines concurrent calls into one request. The requests
-/// are shared, so no caller can cancel them. Each has a timeout. Thread-safe.
+/// Alters SCRAM credentials, ACLs and quotas, reads all quotas, and combines concurrent calls into one request. The
+/// requests are shared, so no caller can cancel them. Each has a timeout. Thread-safe.
 /// </summary>
-internal sealed class KafkaUsers : IKafkaUsers, IKafkaQuotas
+internal sealed class KafkaUsers
 {
     /// <summary>The lowest number of SCRAM iterations that Kafka accepts.</summary>
     private const int MinIterations = 4096;
 
     private const int MaxUsersPerRead = 1_000;
 
-    private readonly KafkaUserReader _reader;
     private readonly KafkaBatcher<string, byte[]> _mechanisms;
     private readonly Func<CancellationToken, Task<ImmutableDictionary<QuotaEntity, QuotaLimits>>> _describeQuotas;
     private readonly KafkaBatcher<PasswordChange, bool> _passwordChanges;
@@ -29,7 +27,6 @@ internal sealed class KafkaUsers : IKafkaUsers, IKafkaQuotas
     /// <param name="controller">In ZooKeeper mode, only the controller accepts changes to SCRAM credentials.</param>
     public KafkaUsers(KafkaMetadata metadata, ControllerCalls controller)
     {
-        _reader = new KafkaUserReader(metadata);
         _mechanisms = new(_ => null, _ => 1, MaxUsersPerRead, ReadMechanismsAsync);
         _describeQuotas = KafkaBatcher.Share(() =>
             metadata.RequestAsync(QuotasMessage.Request, CancellationToken.None)
@@ -53,15 +50,6 @@ internal sealed class KafkaUsers : IKafkaUsers, IKafkaQuotas
         Task<IReadOnlyList<CallResult<bool>>> SendAclsAsync(IReadOnlyList<AclChange> changes) =>
             metadata.RequestAsync(AlterAclsMessage.Create(changes), CancellationToken.None);
     }
-
-    public Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
-        string? name,
-        CancellationToken cancellationToken
-    ) => _reader.DescribeAsync(name, cancellationToken);
-
-    /// <inheritdoc cref="IKafkaAdmin.ListUsersAsync"/>
-    public Task<UserListing> ListAsync(string? name, CancellationToken cancellationToken) =>
-        _reader.ListAsync(name, cancellationToken);
 
     /// <summary>
     /// Hashes the password before the call is queued, so that concurrent callers use all CPUs. The other mechanism goes

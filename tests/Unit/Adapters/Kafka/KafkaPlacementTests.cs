@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
@@ -17,7 +18,8 @@ public sealed class KafkaPlacementTests
         await using var broker = new ScriptedBroker(1, (key, _) =>
             key == 18 ? "00000000 0000 02 002b 0002 0002 00 00000000 00" : "00000000 00 00000000 0000 01 00"
         );
-        var (calls, timeout) = (new BrokerCalls(null, TimeSpan.FromSeconds(10)), TimeSpan.FromSeconds(10));
+        var security = new KafkaEndpoint("").CreateSecurity(TimeProvider.System);
+        var (calls, timeout) = (new BrokerCalls(security, TimeSpan.FromSeconds(10)), TimeSpan.FromSeconds(10));
         var placement = new KafkaPlacement(
             new KafkaMetadata("127.0.0.1:1", calls),
             calls,

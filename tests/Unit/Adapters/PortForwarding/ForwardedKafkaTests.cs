@@ -9,7 +9,6 @@ using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Tests.Unit.Adapters.Bus;
@@ -96,7 +95,7 @@ public sealed class ForwardedKafkaTests : IAsyncLifetime, IDisposable
         var receiving = ReceivesRequestAsync(name);
 
         var failure = await Record.ExceptionAsync(() =>
-            BrokerSession.OpenAsync(new(0, Broker, 9091, null), Security(), _forwarder, None)
+            Security().OpenAsync(new(0, Broker, 9091, null), _forwarder, None)
         );
 
         Assert.Equal(isAccepted, await receiving);

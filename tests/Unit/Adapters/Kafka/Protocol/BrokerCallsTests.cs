@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
 
@@ -9,7 +10,10 @@ public sealed class BrokerCallsTests
     private const string Success = "00000000 00 00000000 0000 00 00";
     private const string NotController = "00000000 00 00000000 0029 00 00";
 
-    private static readonly BrokerCalls Calls = new(null, TimeSpan.FromSeconds(1));
+    private static readonly BrokerCalls Calls = new(
+        new KafkaEndpoint("").CreateSecurity(TimeProvider.System),
+        TimeSpan.FromSeconds(1)
+    );
     private static readonly NewVoter Voter = new(3002, new DirectoryId(Guid.Empty), []);
     private static readonly BrokerRequest<bool> AddVoter = VoterMessage.Add("c", Voter, TimeSpan.FromSeconds(1));
 

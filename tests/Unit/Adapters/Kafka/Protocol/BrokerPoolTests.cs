@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Kafka.Protocol;
 using Microsoft.Extensions.Time.Testing;
 
@@ -20,7 +21,8 @@ public sealed class BrokerPoolTests : IAsyncLifetime, IDisposable
     public BrokerPoolTests()
     {
         _pool = new BrokerPool(
-            (broker, token) => BrokerSession.OpenAsync(broker, security: null, forwarder: null, token),
+            (broker, token) =>
+                new KafkaEndpoint("").CreateSecurity(TimeProvider.System).OpenAsync(broker, forwarder: null, token),
             _time
         );
         _broker = new ScriptedBroker(1, Respond);
