@@ -111,16 +111,8 @@ internal sealed class CallBatcher<TCall, TResponse>(
         return (batch, remaining);
     }
 
-    private sealed class PendingCall(TCall call, string? name, int weight, CancellationToken callerToken)
+    private sealed record PendingCall(TCall Call, string? Name, int Weight, CancellationToken CallerToken)
     {
-        public TCall Call => call;
-
-        public string? Name => name;
-
-        public int Weight => weight;
-
-        public CancellationToken CallerToken => callerToken;
-
         // Continuations run asynchronously, so that one caller cannot delay the others.
         public TaskCompletionSource<TResponse> Response { get; } =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
