@@ -192,7 +192,7 @@ internal sealed class ClusterClient : IDisposable
 
     private async Task<Dictionary<string, CallResult<List<CommittedOffset>>>> ReadOffsetsAsync(
         IEnumerable<string> groups,
-        Func<string[], BrokerRequest<Dictionary<string, CallResult<List<GroupOffset>>>>> createRequest,
+        Func<string[], BrokerRequest<Dictionary<string, CallResult<List<CommittedOffset>>>>> createRequest,
         CancellationToken cancellationToken
     )
     {
@@ -204,7 +204,7 @@ internal sealed class ClusterClient : IDisposable
         var available = coordinators.Where(entry => entry.Value.Failure is null);
         foreach (var coordinated in available.GroupBy(entry => entry.Value.GetOrThrow(), entry => entry.Key))
         {
-            CallResult<Dictionary<string, CallResult<List<GroupOffset>>>> response = default;
+            CallResult<Dictionary<string, CallResult<List<CommittedOffset>>>> response = default;
             foreach (var chunk in coordinated.Chunk(MaxItemsPerRequest))
             {
                 // A broker that did not respond would delay each further request by the whole timeout.
@@ -215,9 +215,7 @@ internal sealed class ClusterClient : IDisposable
                 }
 
                 foreach (var group in chunk)
-                    offsets[group] = CallResult
-                        .OfItem(group, response, "read the offsets of group")
-                        .Map(ToCommittedOffsets);
+                    offsets[group] = CallResult.OfItem(group, response, "read the offsets of group");
             }
         }
 
@@ -268,12 +266,6 @@ internal sealed class ClusterClient : IDisposable
         failure.InnerException is UnsupportedApiVersionException
             ? "Upgrade the brokers. Backups and restores identify topics by ID, which needs at least Kafka 3.1."
             : "Check that the brokers are available and accept this client.";
-
-    private static List<CommittedOffset> ToCommittedOffsets(List<GroupOffset> offsets) =>
-        offsets.ConvertAll(offset => new CommittedOffset(offset.Partition, offset.Offset, offset.Metadata)
-        {
-            LeaderEpoch = offset.LeaderEpoch,
-        });
 
     private static SortedDictionary<string, string> ValuesOf(ConfigsResponse topic, Func<SettingResponse, bool> include)
     {

@@ -137,7 +137,7 @@ internal sealed class ConfigNegotiation(ClusterClient client, LiveCluster live, 
 
         foreach (var chunk in TargetCluster.SplitIntoRequests(byExistence[true]))
         {
-            var request = AlterConfigsMessage.ValidateForTopics(chunk.ConvertAll(ToChange));
+            var request = AlterConfigsMessage.ForTopics(chunk.ConvertAll(ToChange), validateOnly: true);
             foreach (var (topic, result) in chunk.Zip(await client.SendAnyAsync(request, cancellationToken)))
             {
                 if (result.Failure is { } failure)

@@ -11,36 +11,24 @@ namespace GitOpsKafka.Kafka.Protocol;
 internal static class AclsMessage
 {
     private const string Operation = "describe ACLs";
-    private const ApiKey Key = ApiKey.DescribeAcls;
 
     /// <summary>The code that matches every value in a filter.</summary>
     private const byte Any = 1;
-
-    private static readonly ApiRange Versions = new(Key, 2, 3);
 
     /// <summary>Requests all ACLs with Kafka's codes. The response is null if the cluster has no authorizer.</summary>
     public static BrokerRequest<List<LiveAcl>?> Verbatim { get; } = Describe(principal: null);
 
     /// <summary>Requests the ACLs of one principal, such as <c>User:anna</c>, or all ACLs if it is null.</summary>
     public static BrokerRequest<List<LiveAcl>?> Describe(string? principal) =>
-        new(Operation, Versions, version => Write(version, principal), static (_, bytes) => Read(bytes));
+        new(
+            Operation,
+            new ApiRange(ApiKey.DescribeAcls, 2, 3),
+            request => request.Byte(Any).Text(null).Byte(Any).Text(principal).Text(null).Byte(Any).Byte(Any),
+            Read
+        );
 
-    private static byte[] Write(short version, string? principal) =>
-        new RequestWriter(Key, version)
-            .Byte(Any)
-            .Text(null)
-            .Byte(Any)
-            .Text(principal)
-            .Text(null)
-            .Byte(Any)
-            .Byte(Any)
-            .NoTags()
-            .ToArray();
-
-    private static List<LiveAcl>? Read(ReadOnlySpan<byte> bytes)
+    private static List<LiveAcl>? Read(ref ResponseReader response)
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
         var error = response.ReadInt16();
         if ((ErrorCode)error == ErrorCode.SecurityDisabled)
             return null;

@@ -31,35 +31,28 @@ internal static class AlterAclsMessage
     public static BrokerRequest<bool> Remove(IReadOnlyCollection<LiveAcl> acls) =>
         Create([acls], isRemoval: true).FailOnAnyError();
 
-    private static BrokerRequest<List<Error>> Create(List<IReadOnlyCollection<LiveAcl>> groups, bool isRemoval)
-    {
-        var key = isRemoval ? ApiKey.DeleteAcls : ApiKey.CreateAcls;
-        return new(
+    private static BrokerRequest<List<Error>> Create(List<IReadOnlyCollection<LiveAcl>> groups, bool isRemoval) =>
+        new(
             isRemoval ? "remove ACLs" : "add ACLs",
-            new ApiRange(key, 2, 3),
-            version => Write(key, version, [.. groups.SelectMany(acls => acls)]),
-            (_, response) => Read(groups, isRemoval, response)
+            new ApiRange(isRemoval ? ApiKey.DeleteAcls : ApiKey.CreateAcls, 2, 3),
+            request => request.ArrayOf(groups.SelectMany(acls => acls).ToList(), acl => Write(request, acl)),
+            (ref response) => Read(groups, isRemoval, ref response)
         );
-    }
 
     /// <summary>An ACL to create has the same encoding as a filter that matches exactly that ACL.</summary>
-    private static byte[] Write(ApiKey key, short version, List<LiveAcl> acls)
+    private static void Write(RequestWriter request, LiveAcl acl)
     {
-        var request = new RequestWriter(key, version).ArrayLength(acls.Count);
-        foreach (var acl in acls)
-        {
-            request.Byte(acl.ResourceType).Text(acl.ResourceName).Byte(acl.PatternType);
-            request.Text(acl.Principal).Text(acl.Host).Byte(acl.Operation).Byte(acl.Permission).NoTags();
-        }
-
-        return request.NoTags().ToArray();
+        request.Byte(acl.ResourceType).Text(acl.ResourceName).Byte(acl.PatternType);
+        request.Text(acl.Principal).Text(acl.Host).Byte(acl.Operation).Byte(acl.Permission);
     }
 
     /// <summary>Returns the first error of each group. The results have the order of the request.</summary>
-    private static List<Error> Read(List<IReadOnlyCollection<LiveAcl>> groups, bool isRemoval, ReadOnlySpan<byte> bytes)
+    private static List<Error> Read(
+        List<IReadOnlyCollection<LiveAcl>> groups,
+        bool isRemoval,
+        ref ResponseReader response
+    )
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
         if (response.ReadArrayLength() != groups.Sum(acls => acls.Count))
             throw new IOException("the broker's response does not contain one result per ACL");
         var errors = new List<Error>(groups.Count);

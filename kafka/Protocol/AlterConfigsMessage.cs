@@ -15,23 +15,22 @@ internal static class AlterConfigsMessage
 
     /// <summary>Alters the configuration of topics. Any broker forwards the request to the controller.</summary>
     /// <param name="topics">At most one change per topic.</param>
-    public static BrokerRequest<IReadOnlyList<CallResult<bool>>> ForTopics(IReadOnlyList<TopicConfigChange> topics) =>
-        CreateForTopics(topics, validateOnly: false);
-
-    /// <summary>The request of <see cref="ForTopics"/> with <c>validateOnly</c>: Kafka changes nothing.</summary>
-    public static BrokerRequest<IReadOnlyList<CallResult<bool>>> ValidateForTopics(
-        IReadOnlyList<TopicConfigChange> topics
-    ) => CreateForTopics(topics, validateOnly: true);
-
-    private static BrokerRequest<IReadOnlyList<CallResult<bool>>> CreateForTopics(
+    /// <param name="validateOnly">Whether Kafka only checks the request.</param>
+    public static BrokerRequest<IReadOnlyList<CallResult<bool>>> ForTopics(
         IReadOnlyList<TopicConfigChange> topics,
-        bool validateOnly
+        bool validateOnly = false
     ) =>
         new(
             WriteBatch.Describe(topics, "alter topic configurations"),
             Versions,
-            version => WriteTopics(version, topics, validateOnly),
-            (_, response) => ReadTopics(topics, response)
+            request =>
+                Write(
+                    request,
+                    ConfigsMessage.TopicResource,
+                    [.. topics.Select(topic => (topic.Name, topic.Changes))],
+                    validateOnly
+                ),
+            (ref response) => ReadTopics(topics, ref response)
         );
 
     /// <summary>
@@ -69,8 +68,12 @@ internal static class AlterConfigsMessage
         new(
             $"alter the configuration of group {group}",
             Versions,
-            version => WriteSingle(version, ConfigsMessage.GroupResource, group, changes, validateOnly),
-            static (_, response) => ResponseReader.AtSingleResult(response).ReadItemError()
+            request => Write(request, ConfigsMessage.GroupResource, [(group, changes)], validateOnly),
+            static (ref response) =>
+            {
+                response.MoveToSingleResult();
+                return response.ReadItemError();
+            }
         );
 
     private static BrokerRequest<bool> Create(
@@ -83,49 +86,36 @@ internal static class AlterConfigsMessage
         new(
             operation,
             Versions,
-            version => WriteSingle(version, resourceType, name, changes, validateOnly),
-            (_, response) => ReadResponse(operation, response)
+            request => Write(request, resourceType, [(name, changes)], validateOnly),
+            (ref response) =>
+            {
+                response.MoveToSingleResult();
+                return response.ReadSuccess(operation);
+            }
         );
 
-    private static byte[] WriteSingle(
-        short version,
+    private static void Write(
+        RequestWriter request,
         byte resourceType,
-        string name,
-        IReadOnlyDictionary<string, string?> changes,
+        List<(string Name, IReadOnlyDictionary<string, string?> Changes)> resources,
         bool validateOnly
     )
     {
-        var request = new RequestWriter(Versions.Key, version).ArrayLength(1);
-        WriteResource(request, resourceType, name, changes);
-        return request.Boolean(validateOnly).NoTags().ToArray();
-    }
-
-    private static byte[] WriteTopics(short version, IReadOnlyList<TopicConfigChange> topics, bool validateOnly)
-    {
-        var request = new RequestWriter(Versions.Key, version).ArrayLength(topics.Count);
-        foreach (var topic in topics)
-            WriteResource(request, ConfigsMessage.TopicResource, topic.Name, topic.Changes);
-        return request.Boolean(validateOnly).NoTags().ToArray();
-    }
-
-    private static void WriteResource(
-        RequestWriter request,
-        byte resourceType,
-        string name,
-        IReadOnlyDictionary<string, string?> changes
-    )
-    {
-        request.Byte(resourceType).Text(name).ArrayLength(changes.Count);
-        foreach (var (setting, value) in changes.OrderBy(change => change.Key, StringComparer.Ordinal))
-            request.Text(setting).Byte(value is null ? Delete : Set).Text(value).NoTags();
-        request.NoTags();
+        request.ArrayOf(resources, resource =>
+        {
+            request.Byte(resourceType).Text(resource.Name).ArrayLength(resource.Changes.Count);
+            foreach (var (setting, value) in resource.Changes.OrderBy(change => change.Key, StringComparer.Ordinal))
+                request.Text(setting).Byte(value is null ? Delete : Set).Text(value).NoTags();
+        });
+        request.Boolean(validateOnly);
     }
 
     /// <summary>Matches the results by name, because Kafka returns them in any order.</summary>
-    private static List<CallResult<bool>> ReadTopics(IReadOnlyList<TopicConfigChange> topics, ReadOnlySpan<byte> bytes)
+    private static List<CallResult<bool>> ReadTopics(
+        IReadOnlyList<TopicConfigChange> topics,
+        ref ResponseReader response
+    )
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
         var errors = new Dictionary<string, Error>(StringComparer.Ordinal);
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {
@@ -136,12 +126,5 @@ internal static class AlterConfigsMessage
         }
 
         return [.. topics.Select(topic => CallResult.Of(topic, errors.GetValueOrDefault(topic.Name)))];
-    }
-
-    private static bool ReadResponse(string operation, ReadOnlySpan<byte> bytes)
-    {
-        var response = ResponseReader.AtSingleResult(bytes);
-        KafkaErrors.ThrowIfError(operation, response.ReadInt16(), response.ReadString());
-        return true;
     }
 }

@@ -10,52 +10,23 @@ namespace GitOpsKafka.Kafka.Protocol;
 /// </summary>
 internal static class AlterLogDirsMessage
 {
-    private const string Operation = "move replicas between log directories";
-    private const ApiKey Key = ApiKey.AlterReplicaLogDirs;
-
-    public static BrokerRequest<ImmutableArray<PartitionError>> Create(
-        IReadOnlyDictionary<PartitionId, string> paths
-    ) =>
-        new(
-            Operation,
-            new ApiRange(Key, 2, 2),
-            version => Write(version, paths),
-            static (_, response) => Read(response)
-        );
-
-    private static byte[] Write(short version, IReadOnlyDictionary<PartitionId, string> paths)
+    public static BrokerRequest<ImmutableArray<PartitionError>> Create(IReadOnlyDictionary<PartitionId, string> paths)
     {
-        var directories = paths.ToLookup(entry => entry.Value, entry => entry.Key, StringComparer.Ordinal);
-        var request = new RequestWriter(Key, version).ArrayLength(directories.Count);
-        foreach (var directory in directories)
-        {
-            var topics = directory.ToLookup(id => id.Topic, id => id.Number, StringComparer.Ordinal);
-            request.Text(directory.Key).ArrayLength(topics.Count);
-            foreach (var topic in topics)
-                request.Text(topic.Key).Int32Array([.. topic]).NoTags();
-            request.NoTags();
-        }
-        return request.NoTags().ToArray();
+        var directories = paths.GroupBy(entry => entry.Value, entry => entry.Key, StringComparer.Ordinal).ToList();
+        return new(
+            "move replicas between log directories",
+            new ApiRange(ApiKey.AlterReplicaLogDirs, 2, 2),
+            request =>
+                request.ArrayOf(directories, directory => request.Text(directory.Key).PartitionNumbers(directory)),
+            static (ref response) => [.. response.ReadPartitions(ReadError).OfType<PartitionError>()]
+        );
     }
 
-    private static ImmutableArray<PartitionError> Read(ReadOnlySpan<byte> bytes)
+    private static PartitionError? ReadError(PartitionId partition, ref ResponseReader response)
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
-        var errors = new List<PartitionError>();
-        for (var topics = response.ReadArrayLength(); topics > 0; topics--)
-        {
-            var topic = response.ReadString() ?? "";
-            for (var partitions = response.ReadArrayLength(); partitions > 0; partitions--)
-            {
-                var partition = new PartitionId(topic, response.ReadInt32());
-                var error = (ErrorCode)response.ReadInt16();
-                response.SkipTaggedFields();
-                if (error != ErrorCode.NoError)
-                    errors.Add(new(partition, (int)error, KafkaErrors.Describe($"{partition}", error, null)));
-            }
-            response.SkipTaggedFields();
-        }
-        return [.. errors];
+        var error = (ErrorCode)response.ReadInt16();
+        return error == ErrorCode.NoError
+            ? null
+            : new(partition, (int)error, KafkaErrors.Describe($"{partition}", error, null));
     }
 }

@@ -18,6 +18,17 @@ internal sealed record BrokerRequest<T>(
     Func<short, byte[], T> Read
 ) : IKafkaQuery<T>
 {
+    /// <summary>Creates a request whose response starts with the throttle time, as that of most APIs does.</summary>
+    /// <param name="write">Writes the fields between the header and the final tagged fields.</param>
+    /// <param name="read">Parses the fields after the throttle time.</param>
+    public BrokerRequest(string operation, ApiRange versions, Action<RequestWriter> write, FieldReader<T> read)
+        : this(
+            operation,
+            versions,
+            version => RequestWriter.Serialize(versions.Key, version, write),
+            (version, bytes) => ResponseReader.Parse(versions.Key, version, bytes, read)
+        ) { }
+
     /// <summary>
     /// Returns an array of at least the given length that receives the response. Null allocates a new array.
     /// </summary>

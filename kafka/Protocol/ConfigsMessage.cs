@@ -21,100 +21,71 @@ internal static class ConfigsMessage
 
     private const ConfigSource DynamicGroupConfig = (ConfigSource)8;
 
-    private static readonly ApiRange Versions = new(ApiKey.DescribeConfigs, 4, 4);
-
     /// <summary>Describes the configuration of topics.</summary>
-    /// <param name="settings">The settings to return; empty for all.</param>
+    /// <param name="settings">The settings to return; none for all.</param>
     public static BrokerRequest<ImmutableArray<ConfigsResponse>> ForTopics(
         IReadOnlyCollection<string> topics,
         params string[] settings
-    ) =>
-        new(
-            "describe topic configurations",
-            Versions,
-            version => Write(version, TopicResource, topics, settings, includeSynonyms: false),
-            static (_, response) => ReadResponse(response)
-        );
+    ) => Create("describe topic configurations", TopicResource, topics, settings);
 
     /// <summary>
     /// Describes the settings that topics override. Kafka also returns all defaults, which are skipped.
     /// </summary>
     public static BrokerRequest<ImmutableArray<ConfigsResponse>> ForTopicOverrides(
         IReadOnlyCollection<string> topics
-    ) =>
-        ForTopics(topics) with
-        {
-            Read = static (_, response) => ReadResponse(response, ConfigSource.DynamicTopicConfig),
-        };
+    ) => Create("describe topic configurations", TopicResource, topics, only: ConfigSource.DynamicTopicConfig);
 
     /// <summary>Describes the settings that groups override (Kafka 4.0 and later).</summary>
     public static BrokerRequest<ImmutableArray<ConfigsResponse>> ForGroupOverrides(
         IReadOnlyCollection<string> groups
-    ) =>
-        new(
-            "describe group configurations",
-            Versions,
-            version => Write(version, GroupResource, groups, settings: [], includeSynonyms: false),
-            static (_, response) => ReadResponse(response, DynamicGroupConfig)
-        );
+    ) => Create("describe group configurations", GroupResource, groups, only: DynamicGroupConfig);
 
     /// <summary>
     /// Describes the configuration of a broker with its synonyms, which include the values that are overridden.
     /// </summary>
     public static BrokerRequest<ImmutableArray<ConfigsResponse>> ForBroker(int broker) =>
-        new(
-            $"describe the configuration of broker {broker}",
-            Versions,
-            version =>
-                Write(version, BrokerResource, [BrokerResourceName(broker)], settings: [], includeSynonyms: true),
-            static (_, response) => ReadResponse(response)
-        );
+        Create($"describe the configuration of broker {broker}", BrokerResource, [BrokerResourceName(broker)]);
 
     /// <summary>Describes the loggers of a broker or a controller, with their levels as the values.</summary>
     public static BrokerRequest<ImmutableArray<ConfigsResponse>> ForLoggers(int node) =>
-        new(
-            $"describe the loggers of node {node}",
-            Versions,
-            version => Write(version, LoggerResource, [BrokerResourceName(node)], settings: [], includeSynonyms: false),
-            static (_, response) => ReadResponse(response)
-        );
+        Create($"describe the loggers of node {node}", LoggerResource, [BrokerResourceName(node)]);
 
     /// <summary>Returns the name of a broker's configuration resource.</summary>
     public static string BrokerResourceName(int broker) => broker.ToString(CultureInfo.InvariantCulture);
 
-    private static byte[] Write(
-        short version,
+    /// <param name="settings">The settings to return; null for all.</param>
+    /// <param name="only">The source of the settings to return; null for all.</param>
+    private static BrokerRequest<ImmutableArray<ConfigsResponse>> Create(
+        string operation,
         byte resourceType,
         IReadOnlyCollection<string> names,
-        string[] settings,
-        bool includeSynonyms
+        string[]? settings = null,
+        ConfigSource? only = null
+    ) =>
+        new(
+            operation,
+            new ApiRange(ApiKey.DescribeConfigs, 4, 4),
+            request => Write(request, resourceType, names, settings),
+            (ref response) => [.. response.ReadArray((ref item) => ReadResource(ref item, only))]
+        );
+
+    private static void Write(
+        RequestWriter request,
+        byte resourceType,
+        IReadOnlyCollection<string> names,
+        string[]? settings
     )
     {
-        var request = new RequestWriter(Versions.Key, version).ArrayLength(names.Count);
-        foreach (var name in names)
+        request.ArrayOf(names, name =>
         {
             request.Byte(resourceType).Text(name);
-            if (settings.Length == 0)
+            if (settings is null or [])
                 request.NullArray();
             else
-                request.ArrayLength(settings.Length);
-            foreach (var setting in settings)
-                request.Text(setting);
-            request.NoTags();
-        }
-
-        return request.Boolean(includeSynonyms).Boolean(false).NoTags().ToArray(); // includeDocumentation is false
-    }
-
-    /// <param name="only">The source of the settings to return; null for all.</param>
-    private static ImmutableArray<ConfigsResponse> ReadResponse(ReadOnlySpan<byte> bytes, ConfigSource? only = null)
-    {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
-        var resources = ImmutableArray.CreateBuilder<ConfigsResponse>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-            resources.Add(ReadResource(ref response, only));
-        return resources.ToImmutable();
+                request.TextArray(settings);
+        });
+        request.Boolean(resourceType == BrokerResource); // includeSynonyms
+        request.Boolean(false); // includeDocumentation
     }
 
     private static ConfigsResponse ReadResource(ref ResponseReader response, ConfigSource? only)
@@ -128,7 +99,6 @@ internal static class ConfigsMessage
                 settings.Add(setting);
         }
 
-        response.SkipTaggedFields();
         return new ConfigsResponse(name, error, settings.ToImmutable());
     }
 

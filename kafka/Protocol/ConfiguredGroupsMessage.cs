@@ -7,28 +7,26 @@ namespace GitOpsKafka.Kafka.Protocol;
 internal static class ConfiguredGroupsMessage
 {
     private const string Operation = "list group configurations";
-    private const ApiKey Key = ApiKey.ListConfigResources;
 
     /// <summary>Lists the groups that have a configuration, including those that no client has joined yet.</summary>
     public static BrokerRequest<List<string>> Request { get; } =
-        new(Operation, new ApiRange(Key, 1, 1), Write, static (_, bytes) => Read(bytes));
+        new(
+            Operation,
+            new ApiRange(ApiKey.ListConfigResources, 1, 1),
+            static request => request.ArrayLength(1).Byte(ConfigsMessage.GroupResource),
+            Read
+        );
 
-    private static byte[] Write(short version) =>
-        new RequestWriter(Key, version).ArrayLength(1).Byte(ConfigsMessage.GroupResource).NoTags().ToArray();
-
-    private static List<string> Read(ReadOnlySpan<byte> bytes)
+    private static List<string> Read(ref ResponseReader response)
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
         KafkaErrors.ThrowIfError(Operation, response.ReadInt16());
-        var groups = new List<string>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            groups.Add(response.ReadString() ?? "");
-            response.ReadByte(); // resource type
-            response.SkipTaggedFields();
-        }
-
-        return groups;
+        return response.ReadArray(
+            (ref item) =>
+            {
+                var group = item.ReadString() ?? "";
+                item.ReadByte(); // resource type
+                return group;
+            }
+        );
     }
 }

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Protocol;
@@ -19,13 +18,8 @@ internal static class ControllerMessages
         new(
             ListOperation,
             new ApiRange(ApiKey.DescribeCluster, 1, 1),
-            static version =>
-                new RequestWriter(ApiKey.DescribeCluster, version)
-                    .Boolean(false)
-                    .Byte(ControllerEndpoints)
-                    .NoTags()
-                    .ToArray(),
-            static (_, response) => ReadList(response)
+            static request => request.Boolean(false).Byte(ControllerEndpoints),
+            ReadList
         );
 
     /// <summary>Replaces a registration. Only the active controller accepts the request.</summary>
@@ -37,46 +31,30 @@ internal static class ControllerMessages
     )
     {
         var operation = $"register controller {controller.Id}";
-        return new(operation, new ApiRange(ApiKey.ControllerRegistration, 0, 0), Write, Read);
+        var versions = new ApiRange(ApiKey.ControllerRegistration, 0, 0);
+        return new(operation, versions, Write, (ref response) => response.ReadSuccess(operation));
 
-        byte[] Write(short version)
+        void Write(RequestWriter request)
         {
             // No process has the empty incarnation ID, so a controller that returns replaces this registration.
-            var request = new RequestWriter(ApiKey.ControllerRegistration, version)
-                .Int32(controller.Id)
-                .Uuid(Guid.Empty);
+            request.Int32(controller.Id).Uuid(Guid.Empty);
             request.Boolean(false); // ready for a migration from ZooKeeper
             request.ArrayLength(1).Text(listener).Text(controller.Host);
             request.Int16(unchecked((short)controller.Port)).Int16(hasTls ? Ssl : Plaintext).NoTags();
             request.ArrayLength(features.Count);
             foreach (var (name, levels) in features)
                 request.Text(name).Int16((short)levels.Lowest).Int16((short)levels.Highest).NoTags();
-            return request.NoTags().ToArray();
-        }
-
-        bool Read(short _, byte[] bytes)
-        {
-            var response = new ResponseReader(bytes);
-            response.ReadInt32(); // throttle time
-            KafkaErrors.ThrowIfError(operation, response.ReadInt16(), response.ReadString());
-            return true;
         }
     }
 
-    private static RegisteredControllers ReadList(ReadOnlySpan<byte> bytes)
+    private static RegisteredControllers ReadList(ref ResponseReader response)
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
-        KafkaErrors.ThrowIfError(ListOperation, response.ReadInt16(), response.ReadString());
+        response.ReadSuccess(ListOperation);
         response.ReadByte(); // endpoint type
         var (clusterId, leader) = (response.ReadString(), response.ReadInt32());
-        var controllers = ImmutableArray.CreateBuilder<BrokerView>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            var (id, host, port) = (response.ReadInt32(), response.ReadString() ?? "", response.ReadInt32());
-            controllers.Add(new BrokerView(id, host, port, response.ReadString()));
-            response.SkipTaggedFields();
-        }
-        return new RegisteredControllers(clusterId, leader, controllers.ToImmutable());
+        var controllers = response.ReadArray(
+            (ref item) => new BrokerView(item.ReadInt32(), item.ReadString() ?? "", item.ReadInt32(), item.ReadString())
+        );
+        return new RegisteredControllers(clusterId, leader, [.. controllers]);
     }
 }

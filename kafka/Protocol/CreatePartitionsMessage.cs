@@ -19,34 +19,12 @@ internal static class CreatePartitionsMessage
         new(
             "add partitions",
             new ApiRange(ApiKey.CreatePartitions, 2, 3) { Preferred = 2 },
-            version => Write(version, topics, timeout, validateOnly),
-            static (_, bytes) => Read(bytes)
+            request =>
+            {
+                // Kafka assigns the replicas.
+                request.ArrayOf(topics, topic => request.Text(topic.Name).Int32(topic.Count).NullArray());
+                request.Milliseconds(timeout).Boolean(validateOnly);
+            },
+            static (ref response) => response.ReadArray((ref item) => (item.ReadString() ?? "", item.ReadItemError()))
         );
-
-    private static byte[] Write(
-        short version,
-        IReadOnlyCollection<(string Name, int Count)> topics,
-        TimeSpan timeout,
-        bool validateOnly
-    )
-    {
-        var request = new RequestWriter(ApiKey.CreatePartitions, version).ArrayLength(topics.Count);
-        foreach (var (name, count) in topics)
-            request.Text(name).Int32(count).NullArray().NoTags(); // Kafka assigns the replicas
-        return request.Int32((int)timeout.TotalMilliseconds).Boolean(validateOnly).NoTags().ToArray();
-    }
-
-    private static List<(string Topic, Error Error)> Read(ReadOnlySpan<byte> bytes)
-    {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
-        var results = new List<(string, Error)>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            results.Add((response.ReadString() ?? "", response.ReadItemError()));
-            response.SkipTaggedFields();
-        }
-
-        return results;
-    }
 }

@@ -17,59 +17,38 @@ internal static class CreateTopicsMessage
         new(
             "create topics",
             new ApiRange(ApiKey.CreateTopics, 5, 7) { Preferred = 5 },
-            version => Write(version, topics, timeout, validateOnly),
-            static (version, bytes) => Read(version, bytes)
+            request =>
+                request.ArrayOf(topics, topic => Write(request, topic)).Milliseconds(timeout).Boolean(validateOnly),
+            static (ref response) => response.ReadArray(ReadTopic)
         );
 
-    private static byte[] Write(
-        short version,
-        IReadOnlyCollection<NewTopic> topics,
-        TimeSpan timeout,
-        bool validateOnly
-    )
+    private static void Write(RequestWriter request, NewTopic topic)
     {
-        var request = new RequestWriter(ApiKey.CreateTopics, version).ArrayLength(topics.Count);
-        foreach (var topic in topics)
-        {
-            request.Text(topic.Name).Int32(topic.Partitions).Int16((short)topic.ReplicationFactor);
-            request.ArrayLength(0); // Kafka assigns the replicas
-            request.ArrayLength(topic.Config.Count);
-            foreach (var (key, value) in topic.Config)
-                request.Text(key).Text(value).NoTags();
-            request.NoTags();
-        }
-
-        return request.Int32((int)timeout.TotalMilliseconds).Boolean(validateOnly).NoTags().ToArray();
+        request.Text(topic.Name).Int32(topic.Partitions).Int16((short)topic.ReplicationFactor);
+        request.ArrayLength(0); // Kafka assigns the replicas
+        request.ArrayOf(topic.Config, setting => request.Text(setting.Key).Text(setting.Value));
     }
 
-    private static List<CreationResult> Read(short version, ReadOnlySpan<byte> bytes)
+    private static CreationResult ReadTopic(ref ResponseReader response)
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
-        var results = new List<CreationResult>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
+        var name = response.ReadString() ?? "";
+        if (response.Version >= 7)
+            response.ReadUuid(); // topic id
+        var error = response.ReadItemError();
+        response.ReadInt32(); // partitions
+        response.ReadInt16(); // replication factor
+        var config = new Dictionary<string, string>(StringComparer.Ordinal);
+        for (var configs = response.ReadArrayLength(); configs > 0; configs--)
         {
-            var config = new Dictionary<string, string>(StringComparer.Ordinal);
-            var name = response.ReadString() ?? "";
-            if (version >= 7)
-                response.ReadUuid(); // topic id
-            results.Add(new CreationResult(name, response.ReadItemError(), config));
-            response.ReadInt32(); // partitions
-            response.ReadInt16(); // replication factor
-            for (var configs = response.ReadArrayLength(); configs > 0; configs--)
-            {
-                var key = response.ReadString() ?? "";
-                if (response.ReadString() is { } value)
-                    config[key] = value;
-                response.ReadByte(); // read-only
-                response.ReadByte(); // source
-                response.ReadByte(); // sensitive
-                response.SkipTaggedFields();
-            }
-
+            var key = response.ReadString() ?? "";
+            if (response.ReadString() is { } value)
+                config[key] = value;
+            response.ReadByte(); // read-only
+            response.ReadByte(); // source
+            response.ReadByte(); // sensitive
             response.SkipTaggedFields();
         }
 
-        return results;
+        return new CreationResult(name, error, config);
     }
 }

@@ -26,37 +26,28 @@ internal static class DeleteTopicsMessage
         new(
             "delete topics",
             new ApiRange(ApiKey.DeleteTopics, minVersion, 6) { Preferred = 4 },
-            version => Write(version, topics, timeout),
-            static (version, bytes) => Read(version, bytes)
+            request => Write(request, topics, timeout),
+            static (ref response) => response.ReadArray(ReadTopic)
         );
 
-    private static byte[] Write(short version, List<(string? Name, Guid Id)> topics, TimeSpan timeout)
+    private static void Write(RequestWriter request, List<(string? Name, Guid Id)> topics, TimeSpan timeout)
     {
-        var request = new RequestWriter(ApiKey.DeleteTopics, version).ArrayLength(topics.Count);
+        request.ArrayLength(topics.Count);
         foreach (var (name, id) in topics)
         {
             request.Text(name);
-            if (version >= FirstVersionWithIds)
+            if (request.Version >= FirstVersionWithIds)
                 request.Uuid(id).NoTags();
         }
 
-        return request.Int32((int)timeout.TotalMilliseconds).NoTags().ToArray();
+        request.Milliseconds(timeout);
     }
 
-    private static List<Result> Read(short version, ReadOnlySpan<byte> bytes)
+    private static Result ReadTopic(ref ResponseReader response)
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
-        var results = new List<Result>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            var name = response.ReadString() ?? "";
-            var id = version >= FirstVersionWithIds ? response.ReadUuid() : Guid.Empty;
-            results.Add(new Result(name, id, response.ReadItemError(hasMessage: version >= 5)));
-            response.SkipTaggedFields();
-        }
-
-        return results;
+        var name = response.ReadString() ?? "";
+        var id = response.Version >= FirstVersionWithIds ? response.ReadUuid() : Guid.Empty;
+        return new Result(name, id, response.ReadItemError(hasMessage: response.Version >= 5));
     }
 
     /// <summary>The result of one topic. Only the identifier that the request used is reliable.</summary>

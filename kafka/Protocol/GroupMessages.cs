@@ -16,9 +16,7 @@ internal static class GroupMessages
     /// Lists a broker's groups, except those of Kafka Connect, which have no offsets.
     /// </summary>
     public static BrokerRequest<List<ListedGroup>> ListGroups { get; } =
-        new("list groups", new ApiRange(ApiKey.ListGroups, 4, 5), WriteListGroups, static (version, bytes) =>
-            ReadGroups(version, bytes)
-        );
+        new("list groups", new ApiRange(ApiKey.ListGroups, 4, 5), WriteListGroups, ReadGroups);
 
     public static BrokerRequest<Dictionary<string, CallResult<BrokerView>>> FindCoordinators(
         IReadOnlyCollection<string> groups
@@ -26,8 +24,8 @@ internal static class GroupMessages
         new(
             "find group coordinators",
             new ApiRange(ApiKey.FindCoordinator, 4, 4),
-            version => WriteFindCoordinators(version, GroupKeyType, groups),
-            static (_, bytes) => ReadCoordinators(bytes)
+            request => request.Byte(GroupKeyType).TextArray(groups),
+            ReadCoordinators
         );
 
     /// <summary>Finds the brokers that store the state of share groups, with version 6 of the request.</summary>
@@ -38,33 +36,30 @@ internal static class GroupMessages
         new(
             "find share coordinators",
             new ApiRange(ApiKey.FindCoordinator, 6, 6),
-            version => WriteFindCoordinators(version, ShareKeyType, keys),
-            static (_, bytes) => ReadCoordinators(bytes)
+            request => request.Byte(ShareKeyType).TextArray(keys),
+            ReadCoordinators
         );
 
     /// <param name="groups">Groups that have the same coordinator. More than one needs Kafka 3.0.</param>
-    public static BrokerRequest<Dictionary<string, CallResult<List<GroupOffset>>>> FetchOffsets(
+    public static BrokerRequest<Dictionary<string, CallResult<List<CommittedOffset>>>> FetchOffsets(
         IReadOnlyCollection<string> groups
     ) =>
         new(
             "read group offsets",
             new ApiRange(ApiKey.OffsetFetch, (short)(groups.Count == 1 ? 7 : 8), 8),
-            version => WriteFetchOffsets(version, groups),
-            (version, bytes) => ReadOffsets(version, groups, bytes)
+            request => WriteFetchOffsets(request, groups),
+            (ref response) => ReadOffsets(groups, ref response)
         );
 
-    private static byte[] WriteListGroups(short version)
+    private static void WriteListGroups(RequestWriter request)
     {
-        var request = new RequestWriter(ApiKey.ListGroups, version).ArrayLength(0); // all states
-        if (version >= 5)
+        request.ArrayLength(0); // all states
+        if (request.Version >= 5)
             request.ArrayLength(0); // all types
-        return request.NoTags().ToArray();
     }
 
-    private static List<ListedGroup> ReadGroups(short version, ReadOnlySpan<byte> bytes)
+    private static List<ListedGroup> ReadGroups(ref ResponseReader response)
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
         KafkaErrors.ThrowIfError("list groups", response.ReadInt16());
         var groups = new List<ListedGroup>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
@@ -72,7 +67,7 @@ internal static class GroupMessages
             var group = response.ReadString() ?? "";
             var clientType = response.ReadString() ?? "";
             var state = response.ReadString() ?? "";
-            var type = version >= 5 ? response.ReadString() : null;
+            var type = response.Version >= 5 ? response.ReadString() : null;
             response.SkipTaggedFields();
             var protocol = Enum.TryParse<RebalanceProtocol>(type, ignoreCase: true, out var known)
                 ? known
@@ -84,18 +79,8 @@ internal static class GroupMessages
         return groups;
     }
 
-    private static byte[] WriteFindCoordinators(short version, byte keyType, IReadOnlyCollection<string> groups)
+    private static Dictionary<string, CallResult<BrokerView>> ReadCoordinators(ref ResponseReader response)
     {
-        var request = new RequestWriter(ApiKey.FindCoordinator, version).Byte(keyType).ArrayLength(groups.Count);
-        foreach (var group in groups)
-            request.Text(group);
-        return request.NoTags().ToArray();
-    }
-
-    private static Dictionary<string, CallResult<BrokerView>> ReadCoordinators(ReadOnlySpan<byte> bytes)
-    {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
         var coordinators = new Dictionary<string, CallResult<BrokerView>>(StringComparer.Ordinal);
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {
@@ -111,35 +96,28 @@ internal static class GroupMessages
         return coordinators;
     }
 
-    private static byte[] WriteFetchOffsets(short version, IReadOnlyCollection<string> groups)
+    private static void WriteFetchOffsets(RequestWriter request, IReadOnlyCollection<string> groups)
     {
-        var request = new RequestWriter(ApiKey.OffsetFetch, version);
-        if (version >= 8)
-            request.ArrayLength(groups.Count);
-        foreach (var group in groups)
-        {
-            request.Text(group).NullArray(); // all topics
-            if (version >= 8)
-                request.NoTags();
-        }
+        // A null array selects all topics.
+        if (request.Version >= 8)
+            request.ArrayOf(groups, group => request.Text(group).NullArray());
+        else
+            request.Text(groups.Single()).NullArray();
 
         // Stable offsets are not required, so an open transaction yields the offset that was committed before it.
-        return request.Boolean(false).NoTags().ToArray();
+        request.Boolean(false);
     }
 
-    private static Dictionary<string, CallResult<List<GroupOffset>>> ReadOffsets(
-        short version,
+    private static Dictionary<string, CallResult<List<CommittedOffset>>> ReadOffsets(
         IReadOnlyCollection<string> requested,
-        ReadOnlySpan<byte> bytes
+        ref ResponseReader response
     )
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
-        var groups = new Dictionary<string, CallResult<List<GroupOffset>>>(StringComparer.Ordinal);
-        for (var count = version >= 8 ? response.ReadArrayLength() : 1; count > 0; count--)
+        var groups = new Dictionary<string, CallResult<List<CommittedOffset>>>(StringComparer.Ordinal);
+        for (var count = response.Version >= 8 ? response.ReadArrayLength() : 1; count > 0; count--)
         {
-            var group = version >= 8 ? response.ReadString() ?? "" : requested.Single();
-            var offsets = new List<GroupOffset>();
+            var group = response.Version >= 8 ? response.ReadString() ?? "" : requested.Single();
+            var offsets = new List<CommittedOffset>();
             var partitionError = ErrorCode.NoError;
             for (var topics = response.ReadArrayLength(); topics > 0; topics--)
                 ReadTopicOffsets(ref response, offsets, ref partitionError);
@@ -158,7 +136,7 @@ internal static class GroupMessages
 
     private static void ReadTopicOffsets(
         ref ResponseReader response,
-        List<GroupOffset> offsets,
+        List<CommittedOffset> offsets,
         ref ErrorCode lastError
     )
     {
@@ -174,7 +152,7 @@ internal static class GroupMessages
             if (error != ErrorCode.NoError)
                 lastError = error;
             else if (offset >= 0)
-                offsets.Add(new GroupOffset(partition, offset, string.IsNullOrEmpty(metadata) ? null : metadata));
+                offsets.Add(new CommittedOffset(partition, offset, string.IsNullOrEmpty(metadata) ? null : metadata));
         }
 
         response.SkipTaggedFields();

@@ -41,41 +41,20 @@ internal static class ListOffsetsMessage
         new(
             "list offsets",
             timestamp == EarliestLocal ? TieredVersions : Versions,
-            version => Write(version, partitions, timestamp, readCommitted),
-            (version, bytes) => Read(version, bytes, isSearch: timestamp >= 0)
+            request =>
+            {
+                request.Int32(-1); // the replica id of a consumer
+                request.Boolean(readCommitted); // the isolation level, which is 1 for read_committed
+                request.Partitions(partitions, led => led.Id, led => request.Int32(led.LeaderEpoch).Int64(timestamp));
+            },
+            (ref response) => Read(ref response, isSearch: timestamp >= 0)
         );
 
-    private static byte[] Write(
-        short version,
-        IReadOnlyList<(PartitionId Id, int LeaderEpoch)> partitions,
-        long timestamp,
-        bool readCommitted
-    )
-    {
-        var topics = partitions.ToLookup(partition => partition.Id.Topic, StringComparer.Ordinal);
-        var request = new RequestWriter(Versions.Key, version)
-            .Int32(-1) // the replica id of a consumer
-            .Boolean(readCommitted) // the isolation level, which is 1 for read_committed
-            .ArrayLength(topics.Count);
-        foreach (var topic in topics)
-        {
-            request.Text(topic.Key).ArrayLength(topic.Count());
-            foreach (var partition in topic)
-                request.Int32(partition.Id.Number).Int32(partition.LeaderEpoch).Int64(timestamp).NoTags();
-            request.NoTags();
-        }
-
-        return request.NoTags().ToArray();
-    }
-
     private static Dictionary<PartitionId, CallResult<(long Offset, long Timestamp)>> Read(
-        short version,
-        ReadOnlySpan<byte> bytes,
+        ref ResponseReader response,
         bool isSearch
     )
     {
-        var response = new ResponseReader(bytes, Versions.Key.IsFlexible(version));
-        response.ReadInt32(); // throttle time
         var offsets = new Dictionary<PartitionId, CallResult<(long Offset, long Timestamp)>>();
         for (var topics = response.ReadArrayLength(); topics > 0; topics--)
         {

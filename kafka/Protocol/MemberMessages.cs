@@ -29,26 +29,16 @@ internal static class MemberMessages
         return new(
             "describe groups",
             versions,
-            version => Write(versions.Key, version, groups),
-            (_, bytes) => Read(protocol, bytes)
+            request => request.TextArray(groups).Boolean(false), // no authorized operations
+            (ref response) => Read(protocol, ref response)
         );
-    }
-
-    private static byte[] Write(ApiKey key, short version, IReadOnlyCollection<string> groups)
-    {
-        var request = new RequestWriter(key, version).ArrayLength(groups.Count);
-        foreach (var group in groups)
-            request.Text(group);
-        return request.Boolean(false).NoTags().ToArray(); // no authorized operations
     }
 
     private static Dictionary<string, CallResult<ImmutableArray<GroupMember>>> Read(
         RebalanceProtocol protocol,
-        ReadOnlySpan<byte> bytes
+        ref ResponseReader response
     )
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
         var groups = new Dictionary<string, CallResult<ImmutableArray<GroupMember>>>(StringComparer.Ordinal);
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {

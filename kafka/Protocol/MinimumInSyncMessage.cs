@@ -15,16 +15,8 @@ internal static class MinimumInSyncMessage
     /// Creates a request that returns the value by topic. Topics that were deleted or for which the broker returns no
     /// value are omitted.
     /// </summary>
-    public static BrokerRequest<ImmutableDictionary<string, int>> Create(IReadOnlyCollection<string> topics)
-    {
-        var configs = ConfigsMessage.ForTopics(topics, Setting);
-        return new BrokerRequest<ImmutableDictionary<string, int>>(
-            "describe " + Setting,
-            configs.Versions,
-            configs.Write,
-            (version, response) => ParseMinInSync(configs.Read(version, response))
-        );
-    }
+    public static BrokerRequest<ImmutableDictionary<string, int>> Create(IReadOnlyCollection<string> topics) =>
+        (ConfigsMessage.ForTopics(topics, Setting) with { Operation = "describe " + Setting }).Map(ParseMinInSync);
 
     private static ImmutableDictionary<string, int> ParseMinInSync(ImmutableArray<ConfigsResponse> topics)
     {

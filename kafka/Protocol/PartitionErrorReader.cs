@@ -21,41 +21,16 @@ internal static class PartitionErrorReader
         ref ResponseReader response
     )
     {
-        var errors = new List<PartitionError>();
-        for (var topics = response.ReadArrayLength(); topics > 0; topics--)
+        return [.. response.ReadPartitions(ReadError).OfType<PartitionError>()];
+
+        PartitionError? ReadError(PartitionId partition, ref ResponseReader item)
         {
-            var topic = response.ReadString() ?? "";
-            for (var partitions = response.ReadArrayLength(); partitions > 0; partitions--)
-                ReadPartition(operation, noOpError, topic, ref response, errors);
-            response.SkipTaggedFields();
+            var (error, message) = ((ErrorCode)item.ReadInt16(), item.ReadString());
+            if (error == ErrorCode.NotController)
+                throw new NotControllerException();
+            return error == ErrorCode.NoError || error == noOpError
+                ? null
+                : new(partition, (int)error, KafkaErrors.Describe($"{operation}: {partition}", error, message));
         }
-
-        return [.. errors];
-    }
-
-    private static void ReadPartition(
-        string operation,
-        ErrorCode noOpError,
-        string topic,
-        ref ResponseReader response,
-        List<PartitionError> errors
-    )
-    {
-        var (partition, error, message) = (
-            new PartitionId(topic, response.ReadInt32()),
-            (ErrorCode)response.ReadInt16(),
-            response.ReadString()
-        );
-        response.SkipTaggedFields();
-        if (error == ErrorCode.NotController)
-            throw new NotControllerException();
-        if (error != ErrorCode.NoError && error != noOpError)
-            errors.Add(
-                new PartitionError(
-                    partition,
-                    (int)error,
-                    KafkaErrors.Describe($"{operation}: {partition}", error, message)
-                )
-            );
     }
 }

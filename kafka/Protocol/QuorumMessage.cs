@@ -43,10 +43,11 @@ internal static class QuorumMessage
         var leader = response.ReadInt32();
         response.ReadInt32(); // leader epoch
         var highWatermark = response.ReadInt64();
-        var quorum = ToQuorumView(leader, ReadReplicas(version, ref response), ReadReplicas(version, ref response));
+        var voters = response.ReadArray((ref item) => ReadReplica(version, ref item));
+        var observers = response.ReadArray((ref item) => ReadReplica(version, ref item));
         response.SkipTaggedFields(); // of the partition
         response.SkipTaggedFields(); // of the topic
-        return quorum with
+        return ToQuorumView(leader, voters, observers) with
         {
             HighWatermark = highWatermark,
             Listeners = version >= 2 ? ReadListeners(ref response) : [],
@@ -77,22 +78,13 @@ internal static class QuorumMessage
     private static void ReadErrorAndThrow(short version, ref ResponseReader response) =>
         KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), version >= 2 ? response.ReadString() : null);
 
-    private static List<Replica> ReadReplicas(short version, ref ResponseReader response)
+    private static Replica ReadReplica(short version, ref ResponseReader response)
     {
-        var replicas = new List<Replica>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            var (id, directory, endOffset) = (
-                response.ReadInt32(),
-                version >= 2 ? response.ReadUuid() : Guid.Empty,
-                response.ReadInt64()
-            );
-            response.ReadInt64(); // last fetch timestamp
-            replicas.Add(new Replica(id, directory, endOffset, response.ReadInt64()));
-            response.SkipTaggedFields();
-        }
-
-        return replicas;
+        var id = response.ReadInt32();
+        var directory = version >= 2 ? response.ReadUuid() : Guid.Empty;
+        var endOffset = response.ReadInt64();
+        response.ReadInt64(); // last fetch timestamp
+        return new Replica(id, directory, endOffset, response.ReadInt64());
     }
 
     /// <summary>

@@ -20,17 +20,11 @@ internal static class QuotasMessage
     public const string ConnectionCreationRate = "connection_creation_rate";
 
     private const string Operation = "describe quotas";
-    private const ApiKey Key = ApiKey.DescribeClientQuotas;
     private const byte ExactName = 0;
 
     /// <summary>Requests all quotas with Kafka's names. The filter is empty and not strict.</summary>
     public static BrokerRequest<List<LiveQuota>> Verbatim { get; } =
-        new(
-            Operation,
-            new ApiRange(Key, 1, 1),
-            static version => new RequestWriter(Key, version).ArrayLength(0).Boolean(false).NoTags().ToArray(),
-            static (_, response) => Read(response)
-        );
+        Describe(request => request.ArrayLength(0).Boolean(false));
 
     /// <summary>Requests all quotas whose entity types are known.</summary>
     public static BrokerRequest<ImmutableDictionary<QuotaEntity, QuotaLimits>> Request { get; } = Verbatim.Map(Decode);
@@ -40,21 +34,8 @@ internal static class QuotasMessage
     /// quotas.
     /// </summary>
     public static BrokerRequest<ImmutableDictionary<QuotaEntity, QuotaLimits>> ForUser(string name) =>
-        new(
-            Operation,
-            new ApiRange(Key, 1, 1),
-            version =>
-                new RequestWriter(Key, version)
-                    .ArrayLength(1)
-                    .Text(User)
-                    .Byte(ExactName)
-                    .Text(name)
-                    .NoTags()
-                    .Boolean(true)
-                    .NoTags()
-                    .ToArray(),
-            static (_, response) => Decode(Read(response))
-        );
+        Describe(request => request.ArrayLength(1).Text(User).Byte(ExactName).Text(name).NoTags().Boolean(true))
+            .Map(Decode);
 
     /// <summary>Reads an entity, which has the same encoding in the response to a change.</summary>
     public static IReadOnlyDictionary<string, string?> ReadEntity(ref ResponseReader response)
@@ -90,11 +71,12 @@ internal static class QuotasMessage
         return entity;
     }
 
-    private static List<LiveQuota> Read(ReadOnlySpan<byte> bytes)
+    private static BrokerRequest<List<LiveQuota>> Describe(Action<RequestWriter> writeFilter) =>
+        new(Operation, new ApiRange(ApiKey.DescribeClientQuotas, 1, 1), writeFilter, Read);
+
+    private static List<LiveQuota> Read(ref ResponseReader response)
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
-        KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), response.ReadString());
+        response.ReadSuccess(Operation);
         var quotas = new List<LiveQuota>();
         for (var entries = response.ReadArrayLength(); entries > 0; entries--)
         {

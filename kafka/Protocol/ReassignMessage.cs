@@ -10,8 +10,6 @@ namespace GitOpsKafka.Kafka.Protocol;
 /// </summary>
 internal static class ReassignMessage
 {
-    private const ApiKey Key = ApiKey.AlterPartitionReassignments;
-
     /// <param name="timeout">How long the controller waits for the request to complete.</param>
     public static BrokerRequest<ImmutableArray<PartitionError>> Create(
         IReadOnlyCollection<PartitionPlacement> placements,
@@ -41,44 +39,29 @@ internal static class ReassignMessage
     ) =>
         new(
             operation,
-            new ApiRange(Key, 0, 1),
-            version => Write(version, targets, timeout),
-            (version, response) => Read(operation, version, response)
+            new ApiRange(ApiKey.AlterPartitionReassignments, 0, 1),
+            request =>
+            {
+                request.Milliseconds(timeout);
+                if (request.Version >= 1)
+                    request.Boolean(true); // allow a change of the replication factor, as version 0 always does
+                request.Partitions(
+                    targets,
+                    target => target.Partition,
+                    target => WriteReplicas(request, target.Replicas)
+                );
+            },
+            (ref response) => Read(operation, ref response)
         );
 
-    private static byte[] Write(
-        short version,
-        (PartitionId Partition, ImmutableArray<int>? Replicas)[] targets,
-        TimeSpan timeout
-    )
-    {
-        var request = new RequestWriter(Key, version).Int32((int)timeout.TotalMilliseconds);
-        if (version >= 1)
-            request.Boolean(true); // allow a change of the replication factor, as version 0 always does
-        var topics = targets.GroupBy(target => target.Partition.Topic, StringComparer.Ordinal).ToList();
-        request.ArrayLength(topics.Count);
-        foreach (var topic in topics)
-        {
-            request.Text(topic.Key).ArrayLength(topic.Count());
-            foreach (var (partition, replicas) in topic)
-                (
-                    replicas is { } ids
-                        ? request.Int32(partition.Number).Int32Array(ids)
-                        : request.Int32(partition.Number).NullArray()
-                ).NoTags();
-            request.NoTags();
-        }
+    private static RequestWriter WriteReplicas(RequestWriter request, ImmutableArray<int>? replicas) =>
+        replicas is { } ids ? request.Int32Array(ids) : request.NullArray();
 
-        return request.NoTags().ToArray();
-    }
-
-    private static ImmutableArray<PartitionError> Read(string operation, short version, ReadOnlySpan<byte> bytes)
+    private static ImmutableArray<PartitionError> Read(string operation, ref ResponseReader response)
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
-        if (version >= 1)
+        if (response.Version >= 1)
             response.ReadByte(); // whether the replication factor may change
-        KafkaErrors.ThrowIfError(operation, response.ReadInt16(), response.ReadString());
+        response.ReadSuccess(operation);
         return PartitionErrorReader.Read(operation, ErrorCode.NoReassignmentInProgress, ref response);
     }
 }

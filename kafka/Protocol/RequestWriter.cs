@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Text;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Protocol;
 
@@ -22,12 +23,23 @@ internal sealed class RequestWriter
     {
         _buffer = buffer ?? new byte[InitialCapacity];
         _isFlexible = apiKey.IsFlexible(version);
+        Version = version;
         var clientId = "gitopskafka"u8;
         Int16((short)apiKey).Int16(version).Int32(0); // correlation id, constant because requests are not pipelined
         // The client id keeps its non-compact encoding, so that brokers of any version can parse it.
         Int16((short)clientId.Length);
         Append(clientId);
         NoTags();
+    }
+
+    public short Version { get; }
+
+    /// <summary>Returns a complete request with the fields that the function writes.</summary>
+    public static byte[] Serialize(ApiKey apiKey, short version, Action<RequestWriter> write)
+    {
+        var request = new RequestWriter(apiKey, version);
+        write(request);
+        return request.NoTags().ToArray();
     }
 
     public RequestWriter Int16(short value)
@@ -61,6 +73,8 @@ internal sealed class RequestWriter
     }
 
     public RequestWriter Boolean(bool value) => Byte(value ? (byte)1 : (byte)0);
+
+    public RequestWriter Milliseconds(TimeSpan value) => Int32((int)value.TotalMilliseconds);
 
     public RequestWriter Uuid(Guid value)
     {
@@ -109,6 +123,48 @@ internal sealed class RequestWriter
         foreach (var value in values)
             Int32(value);
         return this;
+    }
+
+    public RequestWriter TextArray(IReadOnlyCollection<string> values)
+    {
+        ArrayLength(values.Count);
+        foreach (var value in values)
+            Text(value);
+        return this;
+    }
+
+    /// <summary>Writes an array of structures, and ends each with its tagged fields.</summary>
+    public RequestWriter ArrayOf<T>(IReadOnlyCollection<T> items, Action<T> write)
+    {
+        ArrayLength(items.Count);
+        foreach (var item in items)
+        {
+            write(item);
+            NoTags();
+        }
+
+        return this;
+    }
+
+    /// <summary>Writes an array of topics, each with one structure for each of its partitions.</summary>
+    /// <param name="write">Writes the fields after the partition number.</param>
+    public RequestWriter Partitions<T>(IEnumerable<T> items, Func<T, PartitionId> idOf, Action<T> write)
+    {
+        var topics = items.GroupBy(item => idOf(item).Topic, StringComparer.Ordinal).ToList();
+        return ArrayOf(topics, topic => Text(topic.Key).ArrayOf(topic.ToList(), WritePartition));
+
+        void WritePartition(T item)
+        {
+            Int32(idOf(item).Number);
+            write(item);
+        }
+    }
+
+    /// <summary>Writes an array of topics, each with the numbers of its partitions.</summary>
+    public RequestWriter PartitionNumbers(IEnumerable<PartitionId> partitions)
+    {
+        var topics = partitions.GroupBy(id => id.Topic, id => id.Number, StringComparer.Ordinal).ToList();
+        return ArrayOf(topics, topic => Text(topic.Key).Int32Array([.. topic]));
     }
 
     public RequestWriter NullArray() => ArrayLength(NullLength);

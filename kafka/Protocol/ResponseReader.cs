@@ -2,8 +2,15 @@ using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Text;
 using Confluent.Kafka;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Protocol;
+
+/// <summary>Parses the next fields of a response.</summary>
+internal delegate T FieldReader<out T>(ref ResponseReader response);
+
+/// <summary>Parses the fields that follow the number of a partition.</summary>
+internal delegate T PartitionFieldReader<out T>(PartitionId partition, ref ResponseReader response);
 
 /// <summary>
 /// Reads the response to a <see cref="RequestWriter"/> sequentially. Every read throws an <see cref="IOException"/>
@@ -25,17 +32,20 @@ internal ref struct ResponseReader
         SkipTaggedFields();
     }
 
+    /// <summary>The version of the request. Only <see cref="Parse"/> sets it.</summary>
+    public short Version { get; private init; }
+
+    /// <summary>Parses a response that starts with the throttle time.</summary>
+    public static T Parse<T>(ApiKey apiKey, short version, ReadOnlySpan<byte> bytes, FieldReader<T> read)
+    {
+        var response = new ResponseReader(bytes, apiKey.IsFlexible(version)) { Version = version };
+        response.ReadInt32(); // throttle time
+        return read(ref response);
+    }
+
     /// <summary>Starts reading data that does not begin with the usual response header.</summary>
     public static ResponseReader WithoutHeader(ReadOnlySpan<byte> bytes, bool isFlexible = true) =>
         new() { _remaining = bytes, _isFlexible = isFlexible };
-
-    /// <summary>Starts reading at the only result in the response to a request that altered one resource.</summary>
-    public static ResponseReader AtSingleResult(ReadOnlySpan<byte> bytes)
-    {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
-        return response.ReadArrayLength() == 1 ? response : throw Malformed();
-    }
 
     public byte ReadByte() => Take(1)[0];
 
@@ -67,6 +77,15 @@ internal ref struct ResponseReader
         return error.Code == ErrorCode.NotController ? throw new NotControllerException() : error;
     }
 
+    /// <summary>Reads an error code and its message.</summary>
+    /// <returns>Always true, which is the result of a request that returns nothing else.</returns>
+    /// <inheritdoc cref="KafkaErrors.ThrowIfError" path="/exception"/>
+    public bool ReadSuccess(string operation)
+    {
+        KafkaErrors.ThrowIfError(operation, ReadInt16(), ReadString());
+        return true;
+    }
+
     public Guid ReadUuid() => new(Take(16), bigEndian: true);
 
     public ImmutableArray<int> ReadInt32Array()
@@ -75,6 +94,40 @@ internal ref struct ResponseReader
         for (var count = ReadArrayLength(); count > 0; count--)
             values.Add(ReadInt32());
         return [.. values];
+    }
+
+    /// <summary>Reads an array of structures, and skips the tagged fields of each.</summary>
+    public List<T> ReadArray<T>(FieldReader<T> read)
+    {
+        var items = new List<T>();
+        for (var count = ReadArrayLength(); count > 0; count--)
+        {
+            items.Add(read(ref this));
+            SkipTaggedFields();
+        }
+
+        return items;
+    }
+
+    /// <summary>Reads an array of topics, each with one structure for each of its partitions.</summary>
+    public List<T> ReadPartitions<T>(PartitionFieldReader<T> read)
+    {
+        var items = new List<T>();
+        for (var topics = ReadArrayLength(); topics > 0; topics--)
+        {
+            var topic = ReadString() ?? "";
+            items.AddRange(ReadArray((ref item) => read(new PartitionId(topic, item.ReadInt32()), ref item)));
+            SkipTaggedFields();
+        }
+
+        return items;
+    }
+
+    /// <summary>Moves to the only result in the response to a request that altered one resource.</summary>
+    public void MoveToSingleResult()
+    {
+        if (ReadArrayLength() != 1)
+            throw Malformed();
     }
 
     /// <summary>Reads the number of items in the array that follows. A null array has 0 items.</summary>

@@ -8,39 +8,30 @@ namespace GitOpsKafka.Kafka.Protocol;
 /// </summary>
 internal static class SetPasswordMessage
 {
-    private const ApiKey Key = ApiKey.AlterUserScramCredentials;
-
     /// <summary>Creates a request whose result for a change is false if the user had no password to remove.</summary>
     /// <param name="changes">At most one change per user.</param>
     public static BrokerRequest<IReadOnlyList<CallResult<bool>>> Create(IReadOnlyList<PasswordChange> changes) =>
         new(
             WriteBatch.Describe(changes, "alter passwords"),
-            new ApiRange(Key, 0, 0),
-            version => Write(version, changes),
-            (_, response) => Read(changes, response)
+            new ApiRange(ApiKey.AlterUserScramCredentials, 0, 0),
+            request => Write(request, changes),
+            (ref response) => Read(changes, ref response)
         );
 
-    private static byte[] Write(short version, IReadOnlyList<PasswordChange> changes)
+    private static void Write(RequestWriter request, IReadOnlyList<PasswordChange> changes)
     {
         var removals = changes.Where(change => change.IsRemoval).ToList();
-        var request = new RequestWriter(Key, version).ArrayLength(removals.Count);
-        foreach (var removal in removals)
-            request.Text(removal.Name).Byte(removal.Mechanism).NoTags();
-        request.ArrayLength(changes.Count - removals.Count);
-        foreach (var change in changes.Where(change => !change.IsRemoval))
+        request.ArrayOf(removals, removal => request.Text(removal.Name).Byte(removal.Mechanism));
+        request.ArrayOf(changes.Where(change => !change.IsRemoval).ToList(), change =>
         {
             request.Text(change.Name).Byte(change.Mechanism).Int32(change.Iterations);
-            request.Bytes(change.Salt.Span).Bytes(change.SaltedPassword.Span).NoTags();
-        }
-
-        return request.NoTags().ToArray();
+            request.Bytes(change.Salt.Span).Bytes(change.SaltedPassword.Span);
+        });
     }
 
     /// <summary>Matches the results by name, because Kafka returns them in any order.</summary>
-    private static List<CallResult<bool>> Read(IReadOnlyList<PasswordChange> changes, ReadOnlySpan<byte> bytes)
+    private static List<CallResult<bool>> Read(IReadOnlyList<PasswordChange> changes, ref ResponseReader response)
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
         var errors = new Dictionary<string, Error>(StringComparer.Ordinal);
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {

@@ -10,7 +10,6 @@ namespace GitOpsKafka.Kafka.Protocol;
 internal static class SetQuotaMessage
 {
     private const string Operation = "set quotas";
-    private const ApiKey Key = ApiKey.AlterClientQuotas;
 
     /// <param name="changes">At most one change per entity.</param>
     public static BrokerRequest<IReadOnlyList<CallResult<bool>>> Create(IReadOnlyList<QuotaChange> changes) =>
@@ -30,7 +29,13 @@ internal static class SetQuotaMessage
     private static BrokerRequest<List<(QuotaEntity? Entity, Error Error)>> Create(
         string operation,
         List<Entry> entries
-    ) => new(operation, new ApiRange(Key, 1, 1), version => Write(version, entries), static (_, bytes) => Read(bytes));
+    ) =>
+        new(
+            operation,
+            new ApiRange(ApiKey.AlterClientQuotas, 1, 1),
+            request => request.ArrayOf(entries, entry => Write(request, entry)).Boolean(false), // validateOnly is false
+            static (ref response) => response.ReadArray(ReadResult)
+        );
 
     /// <summary>Kafka accepts the removal of a limit that is not set or that does not apply to the entity.</summary>
     private static Entry EntryOf(QuotaChange change) =>
@@ -51,36 +56,18 @@ internal static class SetQuotaMessage
             [.. quota.Limits.Select(limit => (limit.Key, (double?)limit.Value))]
         );
 
-    private static byte[] Write(short version, List<Entry> entries)
+    private static void Write(RequestWriter request, Entry entry)
     {
-        var request = new RequestWriter(Key, version).ArrayLength(entries.Count);
-        foreach (var (entity, limits) in entries)
-        {
-            request.ArrayLength(entity.Count);
-            foreach (var (type, name) in entity)
-                request.Text(type).Text(name).NoTags();
-            request.ArrayLength(limits.Count);
-            foreach (var (limit, value) in limits)
-                request.Text(limit).Float64(value ?? 0).Boolean(value is null).NoTags();
-            request.NoTags();
-        }
-
-        return request.Boolean(false).NoTags().ToArray(); // validateOnly is false
+        request.ArrayOf(entry.Entity, part => request.Text(part.Type).Text(part.Name));
+        request.ArrayOf(entry.Limits, limit =>
+            request.Text(limit.Name).Float64(limit.Value ?? 0).Boolean(limit.Value is null)
+        );
     }
 
-    private static List<(QuotaEntity? Entity, Error Error)> Read(ReadOnlySpan<byte> bytes)
+    private static (QuotaEntity? Entity, Error Error) ReadResult(ref ResponseReader response)
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
-        var results = new List<(QuotaEntity?, Error)>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            var error = response.ReadItemError();
-            results.Add((QuotasMessage.DecodeEntity(QuotasMessage.ReadEntity(ref response)), error));
-            response.SkipTaggedFields();
-        }
-
-        return results;
+        var error = response.ReadItemError();
+        return (QuotasMessage.DecodeEntity(QuotasMessage.ReadEntity(ref response)), error);
     }
 
     /// <param name="Limits">A null value removes the limit.</param>

@@ -9,34 +9,28 @@ namespace GitOpsKafka.Kafka.Protocol;
 /// </summary>
 internal static class ShareOffsetsMessage
 {
-    private static readonly ApiRange Versions = new(ApiKey.DescribeShareGroupOffsets, 0, 0);
-
     /// <summary>
     /// Reads the start offsets of all partitions to which the groups have subscribed. An offset is -1 until the group
     /// acknowledges a record. Kafka also returns -1, without an error, if the share coordinator has failed.
     /// </summary>
     /// <param name="groups">Groups that have the same coordinator.</param>
-    public static BrokerRequest<Dictionary<string, CallResult<List<GroupOffset>>>> Create(
+    public static BrokerRequest<Dictionary<string, CallResult<List<CommittedOffset>>>> Create(
         IReadOnlyCollection<string> groups
-    ) => new("read share group offsets", Versions, version => Write(version, groups), static (_, bytes) => Read(bytes));
+    ) =>
+        new(
+            "read share group offsets",
+            new ApiRange(ApiKey.DescribeShareGroupOffsets, 0, 0),
+            request => request.ArrayOf(groups, group => request.Text(group).NullArray()), // all topics
+            Read
+        );
 
-    private static byte[] Write(short version, IReadOnlyCollection<string> groups)
+    private static Dictionary<string, CallResult<List<CommittedOffset>>> Read(ref ResponseReader response)
     {
-        var request = new RequestWriter(Versions.Key, version).ArrayLength(groups.Count);
-        foreach (var group in groups)
-            request.Text(group).NullArray().NoTags(); // all topics
-        return request.NoTags().ToArray();
-    }
-
-    private static Dictionary<string, CallResult<List<GroupOffset>>> Read(ReadOnlySpan<byte> bytes)
-    {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
-        var groups = new Dictionary<string, CallResult<List<GroupOffset>>>(StringComparer.Ordinal);
+        var groups = new Dictionary<string, CallResult<List<CommittedOffset>>>(StringComparer.Ordinal);
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {
             var group = response.ReadString() ?? "";
-            var offsets = new List<GroupOffset>();
+            var offsets = new List<CommittedOffset>();
             for (var topics = response.ReadArrayLength(); topics > 0; topics--)
                 ReadTopic(ref response, offsets);
             var error = response.ReadItemError();
@@ -49,7 +43,7 @@ internal static class ShareOffsetsMessage
         return groups;
     }
 
-    private static void ReadTopic(ref ResponseReader response, List<GroupOffset> offsets)
+    private static void ReadTopic(ref ResponseReader response, List<CommittedOffset> offsets)
     {
         var topic = response.ReadString() ?? "";
         response.ReadUuid(); // topic ID
@@ -62,7 +56,7 @@ internal static class ShareOffsetsMessage
             // A partition without a leader has an error, which must not hide the offsets of the other partitions.
             var isKnown = !response.ReadItemError().IsError;
             response.SkipTaggedFields();
-            offsets.Add(new GroupOffset(partition, isKnown ? offset : -1, Metadata: null) { LeaderEpoch = epoch });
+            offsets.Add(new CommittedOffset(partition, isKnown ? offset : -1, Metadata: null) { LeaderEpoch = epoch });
         }
 
         response.SkipTaggedFields();

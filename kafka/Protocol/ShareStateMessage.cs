@@ -34,7 +34,7 @@ internal static class ShareStateMessage
         response.ReadUuid();
         response.ReadArrayLength(); // one partition
         response.ReadInt32();
-        KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), response.ReadString());
+        response.ReadSuccess(Operation);
         response.ReadInt32(); // state epoch
         var start = response.ReadInt64();
         var finished = new List<(long From, long To)>();

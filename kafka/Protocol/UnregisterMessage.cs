@@ -8,24 +8,20 @@ namespace GitOpsKafka.Kafka.Protocol;
 /// </summary>
 internal static class UnregisterMessage
 {
-    private const ApiKey Key = ApiKey.UnregisterBroker;
-
     /// <summary>Creates a request whose result is false if the broker was not registered.</summary>
     public static BrokerRequest<bool> Create(int broker)
     {
         var operation = $"unregister broker {broker}";
         return new(
             operation,
-            new ApiRange(Key, 0, 0),
-            version => new RequestWriter(Key, version).Int32(broker).NoTags().ToArray(),
-            (_, response) => Read(operation, response)
+            new ApiRange(ApiKey.UnregisterBroker, 0, 0),
+            request => request.Int32(broker),
+            (ref response) => Read(operation, ref response)
         );
     }
 
-    private static bool Read(string operation, ReadOnlySpan<byte> bytes)
+    private static bool Read(string operation, ref ResponseReader response)
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
         var (error, message) = (response.ReadInt16(), response.ReadString());
         if ((ErrorCode)error == KafkaErrors.BrokerIdNotRegistered)
             return false;

@@ -10,7 +10,6 @@ namespace GitOpsKafka.Kafka.Protocol;
 internal static class UpdateFeaturesMessage
 {
     private const string Operation = "upgrade features";
-    private const ApiKey Key = ApiKey.UpdateFeatures;
     private const byte Upgrade = 1;
 
     /// <param name="validateOnly">Whether to only validate the upgrade without applying it.</param>
@@ -22,32 +21,23 @@ internal static class UpdateFeaturesMessage
     ) =>
         new(
             Operation,
-            new ApiRange(Key, 1, 2),
-            version => Write(version, levels, validateOnly, timeout),
-            static (version, response) => Read(version, response)
+            new ApiRange(ApiKey.UpdateFeatures, 1, 2),
+            request =>
+            {
+                request.Milliseconds(timeout).ArrayLength(levels.Count);
+                foreach (var (feature, level) in levels.OrderBy(level => level.Key, StringComparer.Ordinal))
+                    request.Text(feature).Int16(checked((short)level)).Byte(Upgrade).NoTags();
+                request.Boolean(validateOnly);
+            },
+            Read
         );
 
-    private static byte[] Write(
-        short version,
-        IReadOnlyDictionary<string, int> levels,
-        bool validateOnly,
-        TimeSpan timeout
-    )
+    private static bool Read(ref ResponseReader response)
     {
-        var request = new RequestWriter(Key, version).Int32((int)timeout.TotalMilliseconds).ArrayLength(levels.Count);
-        foreach (var (feature, level) in levels.OrderBy(level => level.Key, StringComparer.Ordinal))
-            request.Text(feature).Int16(checked((short)level)).Byte(Upgrade).NoTags();
-        return request.Boolean(validateOnly).NoTags().ToArray();
-    }
-
-    private static bool Read(short version, ReadOnlySpan<byte> bytes)
-    {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
-        KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), response.ReadString());
+        response.ReadSuccess(Operation);
         var failures = new List<(ErrorCode Error, string Description)>();
         // From version 2, the top-level error covers all features.
-        for (var count = version < 2 ? response.ReadArrayLength() : 0; count > 0; count--)
+        for (var count = response.Version < 2 ? response.ReadArrayLength() : 0; count > 0; count--)
         {
             var (feature, error, message) = (
                 response.ReadString(),

@@ -22,9 +22,12 @@ internal static class ProduceMessage
         new(
             "get a producer id",
             new ApiRange(ApiKey.InitProducerId, 2, 2),
-            static version =>
-                new RequestWriter(ApiKey.InitProducerId, version).Text(null).Int32(int.MaxValue).NoTags().ToArray(),
-            static (_, bytes) => ReadProducer(bytes)
+            static request => request.Text(null).Int32(int.MaxValue),
+            static (ref response) =>
+            {
+                KafkaErrors.ThrowIfError("get a producer id", response.ReadInt16());
+                return new ProducerIdentity(response.ReadInt64(), response.ReadInt16());
+            }
         );
 
     /// <summary>Rents a buffer for a request. The caller returns it to the shared pool.</summary>
@@ -96,13 +99,5 @@ internal static class ProduceMessage
         var error = new Error(code, response.ReadString() ?? "");
         response.SkipTaggedFields();
         return (error, baseOffset);
-    }
-
-    private static ProducerIdentity ReadProducer(ReadOnlySpan<byte> bytes)
-    {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
-        KafkaErrors.ThrowIfError("get a producer id", response.ReadInt16());
-        return new ProducerIdentity(response.ReadInt64(), response.ReadInt16());
     }
 }

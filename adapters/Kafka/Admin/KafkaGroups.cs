@@ -111,6 +111,6 @@ internal sealed class KafkaGroups(KafkaMetadata metadata, BrokerCalls calls)
         };
     }
 
-    private static IReadOnlyDictionary<PartitionId, long> ByPartition(List<GroupOffset> offsets) =>
+    private static IReadOnlyDictionary<PartitionId, long> ByPartition(List<CommittedOffset> offsets) =>
         offsets.ToImmutableDictionary(offset => offset.Partition, offset => offset.Offset);
 }

@@ -46,7 +46,7 @@ internal sealed class KafkaTopics
         CancellationToken cancellationToken
     )
     {
-        var request = AlterConfigsMessage.ValidateForTopics([new TopicConfigChange(name, changes)]);
+        var request = AlterConfigsMessage.ForTopics([new TopicConfigChange(name, changes)], validateOnly: true);
         (await _metadata.RequestAsync(request, cancellationToken))[0].GetOrThrow();
     }
 
