@@ -34,6 +34,16 @@ internal sealed class RegistryCalls(Func<CancellationToken, Task<HttpClient>> co
 
     public static string PathOf(string subject) => $"subjects/{PathSegment.Of(subject)}";
 
+    public static string Truncate(string message) =>
+        message.Length > MaxMessageLength ? $"{message[..MaxMessageLength]}…" : message;
+
+    public static ServerApiException Failure(bool isRejection, string message, Exception? cause = null) =>
+        new(isRejection, message, cause) { Server = ISchemaRegistry.Server };
+
+    /// <inheritdoc cref="RequestAsync"/>
+    public Task<JsonElement?> GetAsync(string operation, string path, CancellationToken cancellationToken) =>
+        RequestAsync(operation, HttpMethod.Get, path, null, cancellationToken);
+
     /// <summary>Reads a list.</summary>
     /// <returns>
     /// The entries; empty if the registry reports that the subject, version or schema does not exist.
@@ -44,7 +54,7 @@ internal sealed class RegistryCalls(Func<CancellationToken, Task<HttpClient>> co
         string path,
         CancellationToken cancellationToken
     ) =>
-        await RequestAsync(operation, HttpMethod.Get, path, null, cancellationToken) is { } list
+        await GetAsync(operation, path, cancellationToken) is { } list
             ? list.EnumerateArray()
             : Enumerable.Empty<JsonElement>();
 
@@ -96,10 +106,7 @@ internal sealed class RegistryCalls(Func<CancellationToken, Task<HttpClient>> co
         catch (ServerApiException rejection) when (rejection is { IsRejection: true, Reason: null, Code: null })
         {
             // A proxy in front of an external registry has rejected the request.
-            throw new ServerApiException(isRejection: true, $"{operation}: {rejection.Message}", rejection)
-            {
-                Server = ISchemaRegistry.Server,
-            };
+            throw Failure(isRejection: true, $"{operation}: {rejection.Message}", rejection);
         }
     }
 
@@ -132,10 +139,7 @@ internal sealed class RegistryCalls(Func<CancellationToken, Task<HttpClient>> co
         if (!isRejection && code != ReferenceExists)
             _client = null;
         // Karapace quotes the whole schema when it cannot parse it, so the message is truncated.
-        throw new ServerApiException(
-            isRejection,
-            $"{operation}: {(text.Length > MaxMessageLength ? $"{text[..MaxMessageLength]}…" : text)}"
-        )
+        throw new ServerApiException(isRejection, $"{operation}: {Truncate(text)}")
         {
             Server = ISchemaRegistry.Server,
             Code = code,

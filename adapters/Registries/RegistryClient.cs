@@ -37,13 +37,8 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         ReadAsync<SchemaSpec?>($"read subject {subject}", async () =>
         {
             var path = $"{RegistryCalls.PathOf(subject)}/versions/latest";
-            if (
-                InContextOf(
-                    subject,
-                    await calls.RequestAsync($"read subject {subject}", HttpMethod.Get, path, null, cancellationToken)
-                )
-                is not { } latest
-            )
+            var response = await calls.GetAsync($"read subject {subject}", path, cancellationToken);
+            if (InContextOf(subject, response) is not { } latest)
                 return null;
             var level = await GetCompatibilityAsync(subject, cancellationToken);
             if (
@@ -54,14 +49,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
                 )
             )
                 level = null;
-            return new SchemaSpec
-            {
-                Subject = subject,
-                Type = Optional<SchemaType?>(latest, "schemaType") ?? SchemaType.Avro,
-                Schema = latest.GetProperty("schema").GetString() ?? "",
-                References = Optional<List<SchemaReference>>(latest, "references") ?? [],
-                Compatibility = level,
-            };
+            return SpecOf(latest) with { Subject = subject, Compatibility = level };
         });
 
     public Task<SubjectView> DescribeSubjectAsync(
@@ -161,9 +149,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
             // Each context of Confluent Schema Registry has its own IDs.
             var context = HasContext(subject) ? $"&subject={Uri.EscapeDataString(subject)}" : "";
             var path = $"schemas/ids/{id}?fetchMaxId=true{context}";
-            return
-                await calls.RequestAsync($"read schema {id}", HttpMethod.Get, path, null, cancellationToken)
-                    is { } found
+            return await calls.GetAsync($"read schema {id}", path, cancellationToken) is { } found
                 ? new StoredSchema(
                     SchemaFingerprint.Of(
                         found.GetProperty("schema").GetString() ?? "",
@@ -185,27 +171,17 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         var operation = $"read version {version} of subject {subject}";
         var path = $"{RegistryCalls.PathOf(subject)}/versions/{version}{query}";
         return ReadAsync<int?>(operation, async () =>
-            InContextOf(subject, await calls.RequestAsync(operation, HttpMethod.Get, path, null, cancellationToken))
-                ?.GetProperty("id")
-                .GetInt32()
+            InContextOf(subject, await calls.GetAsync(operation, path, cancellationToken))?.GetProperty("id").GetInt32()
         );
     }
 
     public async Task RegisterAsync(Schema schema, CancellationToken cancellationToken)
     {
         if (await _references.FindMissingAsync(schema, cancellationToken) is { } missing)
-            throw TransientFailure($"{missing} is not registered yet");
+            throw RegistryCalls.Failure(isRejection: false, $"{missing} is not registered yet");
         var operation = $"register the schema of subject {schema.SubjectName}";
-        if (
-            await calls.RequestAsync(
-                operation,
-                HttpMethod.Post,
-                $"{RegistryCalls.PathOf(schema.SubjectName)}/versions",
-                BodyOf(schema),
-                cancellationToken
-            )
-            is null
-        )
+        var path = $"{RegistryCalls.PathOf(schema.SubjectName)}/versions";
+        if (await calls.RequestAsync(operation, HttpMethod.Post, path, BodyOf(schema.Spec), cancellationToken) is null)
         {
             throw new ServerApiException(
                 isRejection: HiddenSubjectReason is not null,
@@ -301,7 +277,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
                 $"look up the schema in subject {schema.SubjectName}",
                 HttpMethod.Post,
                 RegistryCalls.PathOf(schema.SubjectName),
-                BodyOf(schema),
+                BodyOf(schema.Spec),
                 cancellationToken
             );
             return InContextOf(schema.SubjectName, match);
@@ -312,53 +288,38 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         }
     }
 
-    private async Task<SchemaCompatibility?> GetGlobalCompatibilityAsync(CancellationToken cancellationToken) =>
-        ParseCompatibility(
-            await calls.RequestAsync(
-                "read the global compatibility level",
-                HttpMethod.Get,
-                "config",
-                null,
-                cancellationToken
-            )
-        );
+    private Task<SchemaCompatibility?> GetGlobalCompatibilityAsync(CancellationToken cancellationToken) =>
+        ReadLevelAsync("read the global compatibility level", "config", cancellationToken);
 
     /// <summary>
     /// Returns whether a subject that reports the level NONE inherits another level. Apicurio Registry reports NONE
     /// for a subject without a level, whereas Confluent Schema Registry and Karapace report the error 40408.
     /// </summary>
-    private async Task<bool> InheritsLevelAsync(string subject, CancellationToken cancellationToken) =>
-        ParseCompatibility(
-            await calls.RequestAsync(
-                $"read the effective compatibility level of subject {subject}",
-                HttpMethod.Get,
-                $"config/{PathSegment.Of(subject)}?defaultToGlobal=true",
-                null,
-                cancellationToken
-            )
-        )
-            is not (null or SchemaCompatibility.None);
+    private async Task<bool> InheritsLevelAsync(string subject, CancellationToken cancellationToken)
+    {
+        var operation = $"read the effective compatibility level of subject {subject}";
+        var path = $"config/{PathSegment.Of(subject)}?defaultToGlobal=true";
+        return await ReadLevelAsync(operation, path, cancellationToken) is not (null or SchemaCompatibility.None);
+    }
 
     /// <summary>Returns the level that the registry reports for the subject, or null if it reports none.</summary>
-    private async Task<SchemaCompatibility?> GetCompatibilityAsync(
-        string subject,
+    private Task<SchemaCompatibility?> GetCompatibilityAsync(string subject, CancellationToken cancellationToken)
+    {
+        var operation = $"read the compatibility level of subject {subject}";
+        return ReadLevelAsync(operation, $"config/{PathSegment.Of(subject)}", cancellationToken);
+    }
+
+    private async Task<SchemaCompatibility?> ReadLevelAsync(
+        string operation,
+        string path,
         CancellationToken cancellationToken
-    ) =>
-        ParseCompatibility(
-            await calls.RequestAsync(
-                $"read the compatibility level of subject {subject}",
-                HttpMethod.Get,
-                $"config/{PathSegment.Of(subject)}",
-                null,
-                cancellationToken
-            )
-        );
+    ) => await calls.GetAsync(operation, path, cancellationToken) is { } config ? LevelOf(config) : null;
 
     /// <summary>
     /// Runs a read, and reports a response with an unexpected format as a failure. Such a server is not a supported
     /// registry, so its contents are unknown.
     /// </summary>
-    private static async Task<T> ReadAsync<T>(string operation, Func<Task<T>> read)
+    internal static async Task<T> ReadAsync<T>(string operation, Func<Task<T>> read)
     {
         try
         {
@@ -367,10 +328,8 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         catch (Exception failure)
             when (failure is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
         {
-            throw TransientFailure(
-                $"{operation}: the response is not in the format of a schema registry: {failure.Message}",
-                failure
-            );
+            var message = $"{operation}: the response is not in the format of a schema registry: {failure.Message}";
+            throw RegistryCalls.Failure(isRejection: false, message, failure);
         }
     }
 
@@ -388,8 +347,16 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
 
     private static bool HasContext(string subject) => subject.StartsWith(":.", StringComparison.Ordinal);
 
-    private static SchemaCompatibility? ParseCompatibility(JsonElement? response) =>
-        response is { } config ? Optional<SchemaCompatibility?>(config, "compatibilityLevel") : null;
+    internal static SchemaCompatibility? LevelOf(JsonElement config) =>
+        Optional<SchemaCompatibility?>(config, "compatibilityLevel");
+
+    internal static SchemaSpec SpecOf(JsonElement version) =>
+        new()
+        {
+            Type = Optional<SchemaType?>(version, "schemaType") ?? SchemaType.Avro,
+            Schema = version.GetProperty("schema").GetString() ?? "",
+            References = Optional<List<SchemaReference>>(version, "references") ?? [],
+        };
 
     /// <summary>Returns the default value if the response omits the property.</summary>
     internal static T? Optional<T>(JsonElement response, string name) =>
@@ -400,14 +367,11 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
             ? new SchemaRegistration(found.GetProperty("version").GetInt32(), found.GetProperty("id").GetInt32())
             : SchemaRegistration.None;
 
-    private static object BodyOf(Schema schema) =>
+    internal static object BodyOf(SchemaSpec spec) =>
         new
         {
-            schema.Spec.Schema,
-            SchemaType = schema.Spec.Type,
-            References = schema.Spec.References is { Count: > 0 } references ? references : null,
+            spec.Schema,
+            SchemaType = spec.Type,
+            References = spec.References is { Count: > 0 } references ? references : null,
         };
-
-    private static ServerApiException TransientFailure(string message, Exception? cause = null) =>
-        new(isRejection: false, message, cause) { Server = ISchemaRegistry.Server };
 }

@@ -4,7 +4,6 @@ using System.Text.Json;
 using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Adapters.Registries;
@@ -16,7 +15,6 @@ namespace GitOpsKafka.Adapters.Registries;
 internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
 {
     private const int InvalidSchema = 42201;
-    private const int MaxMessageLength = 500;
 
     public async Task<ImmutableArray<int>> ListVersionsAsync(
         string subject,
@@ -34,12 +32,7 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
         GetAsync(
             $"read version {version} of subject {subject}",
             PathOf(subject, version),
-            json => new SchemaSpec
-            {
-                Type = RegistryClient.Optional<SchemaType?>(json, "schemaType") ?? SchemaType.Avro,
-                Schema = json.GetProperty("schema").GetString() ?? "",
-                References = RegistryClient.Optional<List<SchemaReference>>(json, "references") ?? [],
-            },
+            RegistryClient.SpecOf,
             cancellationToken
         );
 
@@ -53,7 +46,7 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
             GetAsync(
                 $"read the compatibility level of subject {subject}",
                 path,
-                json => RegistryClient.Optional<SchemaCompatibility?>(json, "compatibilityLevel"),
+                RegistryClient.LevelOf,
                 cancellationToken
             );
     }
@@ -81,22 +74,14 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
         async Task<SchemaTest> SendAsync(string query)
         {
             var operation = $"test the schema of subject {subject}";
-            var body = new
-            {
-                schema.Schema,
-                SchemaType = schema.Type,
-                References = schema.References is { Count: > 0 } references ? references : null,
-            };
+            var body = RegistryClient.BodyOf(schema);
             var path = $"compatibility/{PathOf(subject, version)}{query}";
             if (await calls.RequestAsync(operation, HttpMethod.Post, path, body, cancellationToken) is { } response)
-                return Parse(operation, response, ReadTest);
+                return await ParseAsync(operation, response, ReadTest);
             // Karapace parses the schema before it reports that the subject does not exist.
             return version is null
                 ? new SchemaTest(SchemaTestResult.Compatible)
-                : throw new ServerApiException(isRejection: true, $"{operation}: version {version} was not found")
-                {
-                    Server = ISchemaRegistry.Server,
-                };
+                : throw RegistryCalls.Failure(isRejection: true, $"{operation}: version {version} was not found");
         }
     }
 
@@ -136,10 +121,7 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
         if (json.GetProperty("is_compatible").GetBoolean())
             return new SchemaTest(SchemaTestResult.Compatible);
         var message = string.Join("; ", RegistryClient.Optional<List<string>>(json, "messages") ?? []);
-        return new SchemaTest(
-            SchemaTestResult.Incompatible,
-            message.Length > MaxMessageLength ? $"{message[..MaxMessageLength]}…" : message
-        );
+        return new SchemaTest(SchemaTestResult.Incompatible, RegistryCalls.Truncate(message));
     }
 
     /// <returns>The default value if the registry reports that the object does not exist.</returns>
@@ -149,21 +131,10 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
         Func<JsonElement, T> read,
         CancellationToken cancellationToken
     ) =>
-        await calls.RequestAsync(operation, HttpMethod.Get, path, null, cancellationToken) is { } response
-            ? Parse(operation, response, read)
+        await calls.GetAsync(operation, path, cancellationToken) is { } response
+            ? await ParseAsync(operation, response, read)
             : default;
 
-    private static T Parse<T>(string operation, JsonElement response, Func<JsonElement, T> read)
-    {
-        try
-        {
-            return read(response);
-        }
-        catch (Exception failure)
-            when (failure is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
-        {
-            var message = $"{operation}: the response is not in the format of a schema registry: {failure.Message}";
-            throw new ServerApiException(isRejection: false, message, failure) { Server = ISchemaRegistry.Server };
-        }
-    }
+    private static Task<T> ParseAsync<T>(string operation, JsonElement response, Func<JsonElement, T> read) =>
+        RegistryClient.ReadAsync(operation, () => Task.FromResult(read(response)));
 }

@@ -13,16 +13,8 @@ internal sealed class SchemaReferences(RegistryCalls calls)
         foreach (var reference in schema.Spec.References)
         {
             var description = $"subject {reference.Subject} version {reference.Version} (referenced by {schema.Key})";
-            if (
-                await calls.RequestAsync(
-                    $"look up {description}",
-                    HttpMethod.Get,
-                    $"{RegistryCalls.PathOf(reference.Subject)}/versions/{reference.Version}",
-                    null,
-                    cancellationToken
-                )
-                is null
-            )
+            var path = $"{RegistryCalls.PathOf(reference.Subject)}/versions/{reference.Version}";
+            if (await calls.GetAsync($"look up {description}", path, cancellationToken) is null)
                 return description;
         }
 
