@@ -6,7 +6,7 @@ using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Adapters.Kubernetes;
 
-/// <summary>Builds request bodies as UTF-8 JSON. Thread-safe.</summary>
+/// <summary>Builds the JSON bodies of requests. Thread-safe.</summary>
 internal static class ApiBodies
 {
     /// <summary>Holds a typical status. A writer that runs out of space adds at least 4 KiB.</summary>
@@ -82,34 +82,26 @@ internal static class ApiBodies
     /// Builds a patch that removes a finalizer. It includes the UID, so the server rejects it if the object was
     /// recreated. The server also rejects it if it would restore a finalizer that was removed in the meantime.
     /// </summary>
-    public static byte[] ForFinalizerRemoval(KubeObject live, string finalizer) =>
-        ToUtf8(
-            new JsonObject
-            {
-                ["metadata"] = new JsonObject
-                {
-                    ["uid"] = live.Uid,
-                    ["finalizers"] = live.FinalizersWithout(finalizer),
-                },
-            }
-        );
+    public static JsonObject ForFinalizerRemoval(KubeObject live, string finalizer) =>
+        new()
+        {
+            ["metadata"] = new JsonObject { ["uid"] = live.Uid, ["finalizers"] = live.FinalizersWithout(finalizer) },
+        };
 
     /// <summary>
     /// Builds a patch that replaces the managed fields. It includes the resource version, so the server rejects it if
     /// the object was modified and may have other field managers.
     /// </summary>
-    public static byte[] ForMetadata(KubeObject live, string field, JsonArray items) =>
-        ToUtf8(
-            new JsonObject
+    public static JsonObject ForMetadata(KubeObject live, string field, JsonArray items) =>
+        new()
+        {
+            ["metadata"] = new JsonObject
             {
-                ["metadata"] = new JsonObject
-                {
-                    ["uid"] = live.Uid,
-                    ["resourceVersion"] = live.ResourceVersion,
-                    [field] = items.DeepClone(),
-                },
-            }
-        );
+                ["uid"] = live.Uid,
+                ["resourceVersion"] = live.ResourceVersion,
+                [field] = items.DeepClone(),
+            },
+        };
 
     public static byte[] ToUtf8(JsonNode body) => Write(writer => body.WriteTo(writer));
 

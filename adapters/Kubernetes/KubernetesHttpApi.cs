@@ -27,9 +27,15 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
     /// </summary>
     private const int MaxListAttempts = 3;
 
+    /// <summary>
+    /// The time after the requested duration of a watch at which a connection that is still open is considered dead.
+    /// </summary>
+    private static readonly TimeSpan WatchGracePeriod = TimeSpan.FromSeconds(30);
+
     private readonly ApiClient _client;
     private readonly ServedVersions _versions;
-    private readonly WatchTimeouts _watchTimeouts;
+    private readonly TimeProvider _time;
+    private readonly Random _random;
 
     /// <exception cref="k8s.Exceptions.KubeConfigException">The kubeconfig is missing or invalid.</exception>
     public KubernetesHttpApi(IOptions<KubernetesApiOptions> options, TimeProvider time, Random random)
@@ -46,7 +52,8 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         TlsServerName = target.Cluster.TlsServerName;
         _client = new ApiClient(target, timeout, time);
         _versions = new ServedVersions(_client);
-        _watchTimeouts = new WatchTimeouts(time, random);
+        _time = time;
+        _random = random;
     }
 
     /// <summary>The namespace that kubectl would use: that of the context or the pod, or else "default".</summary>
@@ -71,10 +78,8 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
     {
         for (var attempt = 1; ; attempt++)
         {
-            if (
-                await TryListAsync(type, @namespace, labelSelector, attempt == MaxListAttempts, cancellationToken) is
-                { } list
-            )
+            var isLastAttempt = attempt == MaxListAttempts;
+            if (await TryListAsync(type, @namespace, labelSelector, isLastAttempt, cancellationToken) is { } list)
                 return list;
         }
     }
@@ -87,7 +92,7 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var duration = _watchTimeouts.NextDuration();
+        var duration = NextWatchDuration();
         var served = await _versions.ResolveAsync(type, cancellationToken);
         var request = new ApiRequest(
             "watch",
@@ -103,12 +108,8 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
                     ("timeoutSeconds", $"{(int)duration.TotalSeconds}")
                 )
         );
-        await using var watch = new ApiWatch(
-            _client,
-            request,
-            _watchTimeouts.CreateDeadline(duration),
-            cancellationToken
-        );
+        var deadline = new CancellationTokenSource(duration + WatchGracePeriod, _time);
+        await using var watch = new ApiWatch(_client, request, deadline, cancellationToken);
         while (await _versions.InvalidateOnNotFoundAsync(type, watch.ReadAsync()) is { } change)
             yield return change;
     }
@@ -149,14 +150,14 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         DeleteAsync(key, ApiBodies.ForDelete(uid, orphanDependents: true), cancellationToken);
 
     public Task<bool> RemoveFinalizerAsync(KubeObject live, string finalizer, CancellationToken cancellationToken) =>
-        MergePatchAsync(live, ApiBodies.ForFinalizerRemoval(live, finalizer), cancellationToken);
+        MergePatchAsync(live.Key, ApiBodies.ForFinalizerRemoval(live, finalizer), cancellationToken);
 
     public Task<bool> SetMetadataAsync(
         KubeObject live,
         string field,
         JsonArray items,
         CancellationToken cancellationToken
-    ) => MergePatchAsync(live, ApiBodies.ForMetadata(live, field, items), cancellationToken);
+    ) => MergePatchAsync(live.Key, ApiBodies.ForMetadata(live, field, items), cancellationToken);
 
     public Task CreateAsync(KubeObject desired, CancellationToken cancellationToken) =>
         RequestAsync(
@@ -204,9 +205,10 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         ApplyOptions options,
         CancellationToken cancellationToken
     ) =>
-        ServerSideApplyAsync(
+        SendPatchAsync(
             desired.Key,
             "",
+            ApiRequest.ApplyPatch,
             served => ApiBodies.ForObject(desired, served),
             options,
             cancellationToken
@@ -218,9 +220,10 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         ApplyOptions options,
         CancellationToken cancellationToken
     ) =>
-        ServerSideApplyAsync(
+        SendPatchAsync(
             desired.Key,
             "/status",
+            ApiRequest.ApplyPatch,
             served => ApiBodies.ForStatus(desired, served),
             options,
             cancellationToken
@@ -232,7 +235,7 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         JsonObject patch,
         ApplyOptions options,
         CancellationToken cancellationToken
-    ) => SendPatchAsync(key, "", ApiRequest.MergePatch, ApiBodies.ToUtf8(patch), options, cancellationToken);
+    ) => SendPatchAsync(key, "", ApiRequest.MergePatch, _ => ApiBodies.ToUtf8(patch), options, cancellationToken);
 
     /// <summary>Sends a JSON patch to the status subresource with the field manager of an apply.</summary>
     internal Task<KubeObject> PatchStatusAsync(
@@ -240,38 +243,52 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         byte[] patch,
         ApplyOptions options,
         CancellationToken cancellationToken
-    ) => SendPatchAsync(key, "/status", ApiRequest.JsonPatch, patch, options, cancellationToken);
+    ) => SendPatchAsync(key, "/status", ApiRequest.JsonPatch, _ => patch, options, cancellationToken);
 
     private Task<KubeObject> SendPatchAsync(
         ObjectKey key,
         string subresource,
         string mediaType,
-        byte[] patch,
+        Func<ResourceType, byte[]> body,
         ApplyOptions options,
         CancellationToken cancellationToken
-    ) =>
-        RequestAsync(
+    )
+    {
+        var isApply = mediaType == ApiRequest.ApplyPatch;
+        var force = options.Force ? "true" : "false";
+        // Servers before 1.25 ignore fieldValidation.
+        var suffix = subresource.WithQuery(
+            ("fieldManager", options.FieldManager),
+            ("force", isApply ? force : null),
+            ("fieldValidation", "Strict"),
+            ("dryRun", options.DryRun ? "All" : null)
+        );
+        return RequestAsync(
             key.Type,
             served => new ApiRequest(
                 "patch",
                 HttpMethod.Patch,
                 key.Type,
-                (ApiPaths.Of(key with { Type = served }) + subresource).WithQuery(
-                    ("fieldManager", options.FieldManager),
-                    ("fieldValidation", "Strict"),
-                    ("dryRun", options.DryRun ? "All" : null)
-                )
+                ApiPaths.Of(key with { Type = served }) + suffix
             )
             {
-                Body = patch,
+                Body = isApply ? ApplyBody.Of(body(served)) : body(served),
                 MediaType = mediaType,
             },
             response =>
-                options.IsMergePatch && response.IsNoSuchObject(key.Name)
+                !isApply && options.IsMergePatch && response.IsNoSuchObject(key.Name)
                     ? throw new KubernetesApiException(HttpStatusCode.Conflict, "Conflict", $"{key} was deleted")
                     : response.OrThrow().ToObject(key.Type),
             cancellationToken
         );
+    }
+
+    /// <summary>Returns 5 to 10 minutes at random, so that the watches do not all restart at the same time.</summary>
+    private TimeSpan NextWatchDuration()
+    {
+        lock (_random)
+            return TimeSpan.FromSeconds(_random.Next(300, 601));
+    }
 
     private async Task<T> RequestAsync<T>(
         ResourceType type,
@@ -298,55 +315,17 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
             cancellationToken
         );
 
-    private Task<bool> MergePatchAsync(KubeObject live, byte[] body, CancellationToken cancellationToken) =>
+    private Task<bool> MergePatchAsync(ObjectKey key, JsonObject patch, CancellationToken cancellationToken) =>
         RequestAsync(
-            live.Key.Type,
-            served => new ApiRequest(
-                "patch",
-                HttpMethod.Patch,
-                live.Key.Type,
-                ApiPaths.Of(live.Key with { Type = served })
-            )
+            key.Type,
+            served => new ApiRequest("patch", HttpMethod.Patch, key.Type, ApiPaths.Of(key with { Type = served }))
             {
-                Body = body,
+                Body = ApiBodies.ToUtf8(patch),
                 MediaType = ApiRequest.MergePatch,
             },
-            response => !response.IsNoSuchObject(live.Key.Name) && response.OrThrow().IsSuccess,
+            response => !response.IsNoSuchObject(key.Name) && response.OrThrow().IsSuccess,
             cancellationToken
         );
-
-    private Task<KubeObject> ServerSideApplyAsync(
-        ObjectKey key,
-        string subresource,
-        Func<ResourceType, byte[]> body,
-        ApplyOptions options,
-        CancellationToken cancellationToken
-    )
-    {
-        // Servers before 1.25 ignore fieldValidation.
-        (string Name, string? Value)[] query =
-        [
-            ("fieldManager", options.FieldManager),
-            ("force", options.Force ? "true" : "false"),
-            ("fieldValidation", "Strict"),
-            ("dryRun", options.DryRun ? "All" : null),
-        ];
-        return RequestAsync(
-            key.Type,
-            served => new ApiRequest(
-                "patch",
-                HttpMethod.Patch,
-                key.Type,
-                (ApiPaths.Of(key with { Type = served }) + subresource).WithQuery(query)
-            )
-            {
-                Body = ApplyBody.Of(body(served)),
-                MediaType = ApiRequest.ApplyPatch,
-            },
-            response => response.OrThrow().ToObject(key.Type),
-            cancellationToken
-        );
-    }
 
     /// <summary>Reads all pages of a list.</summary>
     /// <returns>Null if the continue token expired and another attempt is allowed.</returns>

@@ -26,7 +26,7 @@ internal sealed class MergePatcher(KubernetesHttpApi api)
             return patched;
         try
         {
-            var release = JsonNode.Parse(ApiBodies.ForMetadata(patched, "managedFields", entries))!.AsObject();
+            var release = ApiBodies.ForMetadata(patched, "managedFields", entries);
             return await api.PatchAsync(patch.Key, release, options, cancellationToken);
         }
         catch (KubernetesApiException outdated) when (outdated.IsConflict)

@@ -122,7 +122,7 @@ internal sealed class RemovingApplier(KubernetesHttpApi api)
                 return live;
             try
             {
-                var patch = JsonNode.Parse(ApiBodies.ForMetadata(live, "managedFields", entries))!.AsObject();
+                var patch = ApiBodies.ForMetadata(live, "managedFields", entries);
                 return await api.PatchAsync(live.Key, patch, options, CancellationToken.None);
             }
             catch (KubernetesApiException outdated) when (outdated.IsConflict && attempt < MaxAttempts)
