@@ -50,7 +50,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         IReadOnlyDictionary<string, string> config,
         CancellationToken cancellationToken
     ) =>
-        WriteWithoutResultAsync(
+        WriteAsync(
             "create-topic",
             name,
             admin => admin.CreateTopicAsync(name, partitions, replicationFactor, config, cancellationToken),
@@ -62,7 +62,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
     ) =>
-        WriteWithoutResultAsync(
+        WriteAsync(
             "alter-topic",
             name,
             admin => admin.AlterTopicConfigAsync(name, changes, cancellationToken),
@@ -70,7 +70,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         );
 
     public virtual Task IncreasePartitionsAsync(string name, int count, CancellationToken cancellationToken) =>
-        WriteWithoutResultAsync(
+        WriteAsync(
             "add-partitions",
             name,
             admin => admin.IncreasePartitionsAsync(name, count, cancellationToken),
@@ -88,7 +88,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
     ) =>
-        WriteWithoutResultAsync(
+        WriteAsync(
             "alter-settings",
             $"{broker}",
             admin => admin.AlterBrokerConfigAsync(broker, changes, cancellationToken),
@@ -104,10 +104,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     ) =>
         ReadAsync(
             "validate-creation",
-            admin =>
-                WithResultAsync(
-                    admin.ValidateTopicCreationAsync(name, partitions, replicationFactor, config, cancellationToken)
-                ),
+            admin => admin.ValidateTopicCreationAsync(name, partitions, replicationFactor, config, cancellationToken),
             cancellationToken
         );
 
@@ -118,7 +115,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     ) =>
         ReadAsync(
             "validate-topic",
-            admin => WithResultAsync(admin.ValidateTopicConfigAsync(name, changes, cancellationToken)),
+            admin => admin.ValidateTopicConfigAsync(name, changes, cancellationToken),
             cancellationToken
         );
 
@@ -128,12 +125,12 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     ) =>
         ReadAsync(
             "validate-settings",
-            admin => WithResultAsync(admin.ValidateBrokerConfigAsync(changes, cancellationToken)),
+            admin => admin.ValidateBrokerConfigAsync(changes, cancellationToken),
             cancellationToken
         );
 
     public virtual Task ReloadCertificatesAsync(int broker, string listener, CancellationToken cancellationToken) =>
-        WriteWithoutResultAsync(
+        WriteAsync(
             "reload",
             $"{broker}",
             admin => admin.ReloadCertificatesAsync(broker, listener, cancellationToken),
@@ -190,7 +187,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         ReadAsync("describe-quorum", admin => admin.DescribeQuorumAsync(cancellationToken), cancellationToken);
 
     public virtual Task AddVoterAsync(string clusterId, NewVoter voter, CancellationToken cancellationToken) =>
-        WriteWithoutResultAsync(
+        WriteAsync(
             "add-voter",
             $"{voter.Id}",
             admin => admin.AddVoterAsync(clusterId, voter, cancellationToken),
@@ -203,7 +200,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         DirectoryId directory,
         CancellationToken cancellationToken
     ) =>
-        WriteWithoutResultAsync(
+        WriteAsync(
             "remove-voter",
             $"{id}",
             admin => admin.RemoveVoterAsync(clusterId, id, directory, cancellationToken),
@@ -225,7 +222,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         NewVoter voter,
         CancellationToken cancellationToken
     ) =>
-        WriteWithoutResultAsync(
+        WriteAsync(
             "add-voter",
             $"{voter.Id}",
             admin => admin.AddVoterDirectlyAsync(quorum, voter, cancellationToken),
@@ -238,7 +235,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         DirectoryId directory,
         CancellationToken cancellationToken
     ) =>
-        WriteWithoutResultAsync(
+        WriteAsync(
             "remove-voter",
             $"{id}",
             admin => admin.RemoveVoterDirectlyAsync(quorum, id, directory, cancellationToken),
@@ -256,7 +253,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         );
 
     public virtual Task ReleaseZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
-        WriteWithoutResultAsync(
+        WriteAsync(
             "release-zookeeper",
             "",
             admin => admin.ReleaseZooKeeperAsync(address, cancellationToken),
@@ -273,7 +270,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         IReadOnlyDictionary<string, string> levels,
         CancellationToken cancellationToken
     ) =>
-        WriteWithoutResultAsync(
+        WriteAsync(
             "set-loggers",
             $"{node.Id}",
             admin => admin.SetLoggersAsync(node, levels, cancellationToken),
@@ -308,12 +305,12 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         CancellationToken cancellationToken
     ) =>
         validateOnly
-            ? CallAsync(
-                new KafkaCall("try-features", "", IsWrite: false),
-                admin => WithResultAsync(admin.UpgradeFeaturesAsync(levels, validateOnly, cancellationToken)),
+            ? ReadAsync(
+                "try-features",
+                admin => admin.UpgradeFeaturesAsync(levels, validateOnly, cancellationToken),
                 cancellationToken
             )
-            : WriteWithoutResultAsync(
+            : WriteAsync(
                 "raise-features",
                 "",
                 admin => admin.UpgradeFeaturesAsync(levels, validateOnly, cancellationToken),
@@ -348,7 +345,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         int iterations,
         CancellationToken cancellationToken
     ) =>
-        WriteWithoutResultAsync(
+        WriteAsync(
             "set-password",
             user,
             admin => admin.SetPasswordAsync(user, password, iterations, cancellationToken),
@@ -367,20 +364,14 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         string user,
         IReadOnlyCollection<AclBinding> acls,
         CancellationToken cancellationToken
-    ) =>
-        WriteWithoutResultAsync(
-            "add-acls",
-            user,
-            admin => admin.AddAclsAsync(user, acls, cancellationToken),
-            cancellationToken
-        );
+    ) => WriteAsync("add-acls", user, admin => admin.AddAclsAsync(user, acls, cancellationToken), cancellationToken);
 
     public virtual Task RemoveAclsAsync(
         string user,
         IReadOnlyCollection<AclBinding> acls,
         CancellationToken cancellationToken
     ) =>
-        WriteWithoutResultAsync(
+        WriteAsync(
             "remove-acls",
             user,
             admin => admin.RemoveAclsAsync(user, acls, cancellationToken),
@@ -392,12 +383,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     ) => ReadAsync("describe-quotas", admin => admin.DescribeQuotasAsync(cancellationToken), cancellationToken);
 
     public virtual Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken) =>
-        WriteWithoutResultAsync(
-            "set-quota",
-            "",
-            admin => admin.SetQuotaAsync(entity, limits, cancellationToken),
-            cancellationToken
-        );
+        WriteAsync("set-quota", "", admin => admin.SetQuotaAsync(entity, limits, cancellationToken), cancellationToken);
 
     public virtual Task<ImmutableSortedDictionary<string, string>> DescribeGroupConfigAsync(
         string group,
@@ -414,7 +400,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
     ) =>
-        WriteWithoutResultAsync(
+        WriteAsync(
             "alter-group-config",
             group,
             admin => admin.AlterGroupConfigAsync(group, changes, cancellationToken),
@@ -428,7 +414,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     ) =>
         ReadAsync(
             "validate-group-config",
-            admin => WithResultAsync(admin.ValidateGroupConfigAsync(group, changes, cancellationToken)),
+            admin => admin.ValidateGroupConfigAsync(group, changes, cancellationToken),
             cancellationToken
         );
 
@@ -520,6 +506,12 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         CancellationToken cancellationToken
     ) => CallAsync(new KafkaCall(operation, "", IsWrite: false), invoke, cancellationToken);
 
+    private Task<bool> ReadAsync(
+        string operation,
+        Func<IKafkaAdmin, Task> invoke,
+        CancellationToken cancellationToken
+    ) => ReadAsync(operation, admin => WithResultAsync(invoke(admin)), cancellationToken);
+
     private Task<T> WriteAsync<T>(
         string operation,
         string target,
@@ -527,7 +519,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         CancellationToken cancellationToken
     ) => CallAsync(new KafkaCall(operation, target, IsWrite: true), invoke, cancellationToken);
 
-    private Task<bool> WriteWithoutResultAsync(
+    private Task<bool> WriteAsync(
         string operation,
         string target,
         Func<IKafkaAdmin, Task> invoke,
