@@ -36,9 +36,7 @@ internal sealed class SimulatedGroupConfigs
     public bool Configure(string group, IReadOnlyDictionary<string, string?> changes)
     {
         Validate(changes);
-        var config = ConfigOf(group);
-        foreach (var (key, value) in changes)
-            config = value is null ? config.Remove(key) : config.SetItem(key, value);
+        var config = SimulatedSettings.ApplyChanges(ConfigOf(group), changes);
 
         _configs.Remove(group);
         return config.IsEmpty || _configs.TryAdd(group, config);

@@ -11,22 +11,20 @@ namespace GitOpsKafka.Simulation.Kafka;
 internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafkaAdmin
 {
     public Task<KafkaView> DescribeClusterAsync(CancellationToken cancellationToken) =>
-        cluster.RespondAsync(isWrite: false, ClusterView, cancellationToken);
+        ReadAsync(ClusterView, cancellationToken);
 
     public Task<T> QueryAsync<T>(IKafkaQuery<T> query, CancellationToken cancellationToken) =>
-        cluster.RespondAsync(isWrite: false, () => (T)cluster.QueryResponses[query.Operation], cancellationToken);
+        ReadAsync(() => (T)cluster.QueryResponses[query.Operation], cancellationToken);
 
     public Task<KafkaHealthView> DescribeHealthAsync(bool hasQuorum, CancellationToken cancellationToken) =>
-        cluster.RespondAsync(
-            isWrite: false,
+        ReadAsync(
             () =>
                 new KafkaHealthView(cluster.Topics.Health, hasQuorum ? ObserveQuorum() : null, cluster.Placement.Disks),
             cancellationToken
         );
 
     public Task<KafkaPlacementView> DescribePlacementAsync(CancellationToken cancellationToken) =>
-        cluster.RespondAsync(
-            isWrite: false,
+        ReadAsync(
             () =>
                 new KafkaPlacementView(
                     ClusterView(),
@@ -40,7 +38,7 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
     public Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
         IReadOnlyCollection<string>? names,
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: false, () => cluster.Topics.View(names), cancellationToken);
+    ) => ReadAsync(() => cluster.Topics.View(names), cancellationToken);
 
     public Task CreateTopicAsync(
         string name,
@@ -48,12 +46,7 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         int replicationFactor,
         IReadOnlyDictionary<string, string> config,
         CancellationToken cancellationToken
-    ) =>
-        cluster.RespondAsync(
-            isWrite: true,
-            () => cluster.Topics.Create(name, partitions, replicationFactor, config),
-            cancellationToken
-        );
+    ) => WriteAsync(() => cluster.Topics.Create(name, partitions, replicationFactor, config), cancellationToken);
 
     public Task ValidateTopicCreationAsync(
         string name,
@@ -61,34 +54,28 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         int replicationFactor,
         IReadOnlyDictionary<string, string> config,
         CancellationToken cancellationToken
-    ) =>
-        cluster.RespondAsync(
-            isWrite: false,
-            () => cluster.Topics.CheckCreation(name, partitions, replicationFactor, config),
-            cancellationToken
-        );
+    ) => ReadAsync(() => cluster.Topics.CheckCreation(name, partitions, replicationFactor, config), cancellationToken);
 
     public Task ValidateTopicConfigAsync(
         string name,
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: false, () => cluster.Topics.CheckConfig(name, changes), cancellationToken);
+    ) => ReadAsync(() => cluster.Topics.CheckConfig(name, changes), cancellationToken);
 
     public Task AlterTopicConfigAsync(
         string name,
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: true, () => cluster.Topics.AlterConfig(name, changes), cancellationToken);
+    ) => WriteAsync(() => cluster.Topics.AlterConfig(name, changes), cancellationToken);
 
     public Task IncreasePartitionsAsync(string name, int count, CancellationToken cancellationToken) =>
-        cluster.RespondAsync(isWrite: true, () => cluster.Topics.IncreasePartitions(name, count), cancellationToken);
+        WriteAsync(() => cluster.Topics.IncreasePartitions(name, count), cancellationToken);
 
     public Task<bool> DeleteTopicAsync(string name, CancellationToken cancellationToken) =>
-        cluster.RespondAsync(isWrite: true, () => cluster.Topics.Delete(name), cancellationToken);
+        WriteAsync(() => cluster.Topics.Delete(name), cancellationToken);
 
     public Task<ClusterSettingsView> DescribeBrokerConfigsAsync(CancellationToken cancellationToken) =>
-        cluster.RespondAsync(
-            isWrite: false,
+        ReadAsync(
             () =>
             {
                 var live = cluster.Brokers.Live;
@@ -114,8 +101,7 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
     ) =>
-        cluster.RespondAsync(
-            isWrite: true,
+        WriteAsync(
             () =>
             {
                 cluster.Settings.Alter(broker, changes, cluster.Features.HasEligibleLeaders);
@@ -131,7 +117,7 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         CancellationToken cancellationToken
     )
     {
-        return cluster.RespondAsync(isWrite: false, Validate, cancellationToken);
+        return ReadAsync(Validate, cancellationToken);
 
         bool Validate()
         {
@@ -141,8 +127,7 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
     }
 
     public Task ReloadCertificatesAsync(int broker, string listener, CancellationToken cancellationToken) =>
-        cluster.RespondAsync(
-            isWrite: true,
+        WriteAsync(
             () =>
                 cluster.Brokers.IsUp(broker) && !cluster.Brokers.Unresponsive.Contains(broker)
                     ? true
@@ -154,41 +139,35 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         );
 
     public Task<ImmutableArray<ReassignmentView>> ListReassignmentsAsync(CancellationToken cancellationToken) =>
-        cluster.RespondAsync(isWrite: false, () => cluster.Placement.Moving, cancellationToken);
+        ReadAsync(() => cluster.Placement.Moving, cancellationToken);
 
     public Task<ImmutableArray<PartitionError>> ReassignAsync(
         IReadOnlyCollection<PartitionPlacement> placements,
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: true, () => cluster.Placement.Reassign(placements), cancellationToken);
+    ) => WriteAsync(() => cluster.Placement.Reassign(placements), cancellationToken);
 
     public Task<ImmutableArray<PartitionError>> CancelReassignmentsAsync(
         IReadOnlyCollection<PartitionId> partitions,
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: true, () => cluster.Placement.Cancel(partitions), cancellationToken);
+    ) => WriteAsync(() => cluster.Placement.Cancel(partitions), cancellationToken);
 
     public Task<ImmutableArray<PartitionError>> MoveToLogDirsAsync(
         int broker,
         IReadOnlyDictionary<PartitionId, string> paths,
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: false, () => cluster.Placement.MoveToLogDirs(broker, paths), cancellationToken);
+    ) => ReadAsync(() => cluster.Placement.MoveToLogDirs(broker, paths), cancellationToken);
 
     public Task<ImmutableArray<PartitionError>> ElectPreferredLeadersAsync(
         IReadOnlyCollection<PartitionId>? partitions,
         CancellationToken cancellationToken
-    ) =>
-        cluster.RespondAsync(
-            isWrite: true,
-            () => cluster.Placement.ElectPreferredLeaders(partitions),
-            cancellationToken
-        );
+    ) => WriteAsync(() => cluster.Placement.ElectPreferredLeaders(partitions), cancellationToken);
 
     public Task<ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirContents>>>> DescribeLogDirsAsync(
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: false, () => cluster.Placement.LogDirs, cancellationToken);
+    ) => ReadAsync(() => cluster.Placement.LogDirs, cancellationToken);
 
     public Task<QuorumView> DescribeQuorumAsync(CancellationToken cancellationToken) =>
-        cluster.RespondAsync(
-            isWrite: false,
+        ReadAsync(
             () =>
                 ObserveQuorum() switch
                 {
@@ -203,14 +182,14 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         );
 
     public Task AddVoterAsync(string clusterId, NewVoter voter, CancellationToken cancellationToken) =>
-        cluster.RespondAsync(isWrite: true, () => cluster.Quorum.AddVoter(voter, cluster.Now), cancellationToken);
+        WriteAsync(() => cluster.Quorum.AddVoter(voter, cluster.Now), cancellationToken);
 
     public Task RemoveVoterAsync(
         string clusterId,
         int id,
         DirectoryId directory,
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: true, () => cluster.Quorum.RemoveVoter(id, directory), cancellationToken);
+    ) => WriteAsync(() => cluster.Quorum.RemoveVoter(id, directory), cancellationToken);
 
     public Task<QuorumView> DescribeControllersAsync(
         ImmutableArray<BrokerView> controllers,
@@ -271,18 +250,17 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         );
 
     public Task<bool> UnregisterBrokerAsync(int id, CancellationToken cancellationToken) =>
-        cluster.RespondAsync(isWrite: true, () => cluster.Brokers.Unregister(id), cancellationToken);
+        WriteAsync(() => cluster.Brokers.Unregister(id), cancellationToken);
 
     public Task<FeaturesView> DescribeFeaturesAsync(CancellationToken cancellationToken) =>
-        cluster.RespondAsync(isWrite: false, () => cluster.Features.View(cluster.Brokers.Live), cancellationToken);
+        ReadAsync(() => cluster.Features.View(cluster.Brokers.Live), cancellationToken);
 
     public Task UpgradeFeaturesAsync(
         IReadOnlyDictionary<string, int> levels,
         bool validateOnly,
         CancellationToken cancellationToken
     ) =>
-        cluster.RespondAsync(
-            isWrite: true,
+        WriteAsync(
             () =>
             {
                 cluster.Features.Upgrade(levels, validateOnly, cluster.Brokers.Live);
@@ -296,22 +274,17 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
     public Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
         string? name,
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: false, () => cluster.Users.View(name), cancellationToken);
+    ) => ReadAsync(() => cluster.Users.View(name), cancellationToken);
 
     public Task SetPasswordAsync(string user, Password password, int iterations, CancellationToken cancellationToken) =>
-        cluster.RespondAsync(
-            isWrite: true,
-            () => cluster.Users.SetPassword(user, password, iterations),
-            cancellationToken
-        );
+        WriteAsync(() => cluster.Users.SetPassword(user, password, iterations), cancellationToken);
 
     public Task<Observed<LoginResult>> ProbeLoginAsync(
         ResolvedConnection listener,
         SaslSettings.UserPassword login,
         CancellationToken cancellationToken
     ) =>
-        cluster.RespondAsync<Observed<LoginResult>>(
-            isWrite: false,
+        ReadAsync<Observed<LoginResult>>(
             () => new Observed<LoginResult>.Known(cluster.Users.LogIn(login.User, login.Password.Reveal())),
             cancellationToken
         );
@@ -320,8 +293,7 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         string name,
         CancellationToken cancellationToken
     ) =>
-        cluster.RespondAsync(
-            isWrite: false,
+        ReadAsync(
             () =>
             {
                 var user = cluster.Users.View(name).GetValueOrDefault(name, UserView.None);
@@ -332,85 +304,74 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         );
 
     public Task<bool> RemovePasswordAsync(string user, CancellationToken cancellationToken) =>
-        cluster.RespondAsync(isWrite: true, () => cluster.Users.RemovePassword(user), cancellationToken);
+        WriteAsync(() => cluster.Users.RemovePassword(user), cancellationToken);
 
     public Task AddAclsAsync(string user, IReadOnlyCollection<AclBinding> acls, CancellationToken cancellationToken) =>
-        cluster.RespondAsync(isWrite: true, () => cluster.Users.AddAcls(user, acls), cancellationToken);
+        WriteAsync(() => cluster.Users.AddAcls(user, acls), cancellationToken);
 
     public Task RemoveAclsAsync(
         string user,
         IReadOnlyCollection<AclBinding> acls,
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: true, () => cluster.Users.RemoveAcls(user, acls), cancellationToken);
+    ) => WriteAsync(() => cluster.Users.RemoveAcls(user, acls), cancellationToken);
 
     public Task<ImmutableDictionary<QuotaEntity, QuotaLimits>> DescribeQuotasAsync(
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: false, () => cluster.Quotas.All, cancellationToken);
+    ) => ReadAsync(() => cluster.Quotas.All, cancellationToken);
 
     public Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken) =>
-        cluster.RespondAsync(isWrite: true, () => cluster.Quotas.Set(entity, limits), cancellationToken);
+        WriteAsync(() => cluster.Quotas.Set(entity, limits), cancellationToken);
 
     public Task<ImmutableSortedDictionary<string, string>> DescribeGroupConfigAsync(
         string group,
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: false, () => cluster.Groups.Configs.ConfigOf(group), cancellationToken);
+    ) => ReadAsync(() => cluster.Groups.Configs.ConfigOf(group), cancellationToken);
 
     public Task AlterGroupConfigAsync(
         string group,
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: true, () => cluster.Groups.Configs.Configure(group, changes), cancellationToken);
+    ) => WriteAsync(() => cluster.Groups.Configs.Configure(group, changes), cancellationToken);
 
     public Task ValidateGroupConfigAsync(
         string group,
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: false, () => SimulatedGroupConfigs.Validate(changes), cancellationToken);
+    ) => ReadAsync(() => SimulatedGroupConfigs.Validate(changes), cancellationToken);
 
     public Task<GroupPosition> DescribeGroupPositionAsync(
         string group,
         bool isShareGroup,
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: false, () => cluster.Groups.PositionOf(group, cluster.Now), cancellationToken);
+    ) => ReadAsync(() => cluster.Groups.PositionOf(group, cluster.Now), cancellationToken);
 
     public Task<bool> TrySetGroupOffsetsAsync(
         string group,
         bool isShareGroup,
         IReadOnlyDictionary<PartitionId, StoredOffset> offsets,
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: true, () => cluster.Groups.TrySetOffsets(group, offsets), cancellationToken);
+    ) => WriteAsync(() => cluster.Groups.TrySetOffsets(group, offsets), cancellationToken);
 
     public Task<ConsumerGroupsView> DescribeGroupsAsync(NameSelection groups, CancellationToken cancellationToken) =>
-        cluster.RespondAsync(isWrite: false, () => cluster.Groups.Describe(groups, cluster.Now), cancellationToken);
+        ReadAsync(() => cluster.Groups.Describe(groups, cluster.Now), cancellationToken);
 
     public Task<IReadOnlyDictionary<PartitionId, Observed<OffsetRange>>> ListOffsetsAsync(
         IReadOnlyCollection<PartitionId> partitions,
         CancellationToken cancellationToken
-    ) =>
-        cluster.RespondAsync(
-            isWrite: false,
-            () => cluster.Groups.ListOffsets(partitions, cluster.Now),
-            cancellationToken
-        );
+    ) => ReadAsync(() => cluster.Groups.ListOffsets(partitions, cluster.Now), cancellationToken);
 
     public Task<IReadOnlyDictionary<PartitionId, Observed<TimedOffset?>>> FindOffsetsAsync(
         IReadOnlyCollection<PartitionId> partitions,
         DateTimeOffset time,
         CancellationToken cancellationToken
-    ) =>
-        cluster.RespondAsync(
-            isWrite: false,
-            () => cluster.Groups.FindOffsets(partitions, time, cluster.Now),
-            cancellationToken
-        );
+    ) => ReadAsync(() => cluster.Groups.FindOffsets(partitions, time, cluster.Now), cancellationToken);
 
     /// <summary>Finds a record at the start of each range, because the simulation has no transactions.</summary>
     public Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindNextRecordsAsync(
         IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
         CancellationToken cancellationToken
     ) =>
-        cluster.RespondAsync<IReadOnlyDictionary<PartitionId, NextRecord>>(
-            isWrite: false,
+        ReadAsync<IReadOnlyDictionary<PartitionId, NextRecord>>(
             () => ranges.ToDictionary(range => range.Key, range => CountRecords(range.Key, range.Value)),
             cancellationToken
         );
@@ -419,17 +380,18 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
     public Task<IReadOnlyDictionary<string, string>> DescribeTopicIdsAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken
-    ) =>
-        cluster.RespondAsync<IReadOnlyDictionary<string, string>>(
-            isWrite: false,
-            () => new Dictionary<string, string>(),
-            cancellationToken
-        );
+    ) => ReadAsync<IReadOnlyDictionary<string, string>>(() => new Dictionary<string, string>(), cancellationToken);
 
     public Task<IReadOnlyDictionary<string, RetentionLimits>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken
-    ) => cluster.RespondAsync(isWrite: false, () => cluster.Groups.DescribeRetention(topics), cancellationToken);
+    ) => ReadAsync(() => cluster.Groups.DescribeRetention(topics), cancellationToken);
+
+    private Task<T> ReadAsync<T>(Func<T> call, CancellationToken cancellationToken) =>
+        cluster.RespondAsync(isWrite: false, call, cancellationToken);
+
+    private Task<T> WriteAsync<T>(Func<T> call, CancellationToken cancellationToken) =>
+        cluster.RespondAsync(isWrite: true, call, cancellationToken);
 
     private bool HasQuorum() => cluster.Quorum.Voters.Any() && !cluster.Quorum.IsLost;
 

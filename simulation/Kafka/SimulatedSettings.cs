@@ -122,7 +122,8 @@ internal sealed class SimulatedSettings
             _clusterDefaults = ApplyChanges(_clusterDefaults, changes);
     }
 
-    private static ImmutableSortedDictionary<string, string> ApplyChanges(
+    /// <param name="changes">The new values by key. A null value removes the key.</param>
+    public static ImmutableSortedDictionary<string, string> ApplyChanges(
         ImmutableSortedDictionary<string, string> settings,
         IReadOnlyDictionary<string, string?> changes
     ) =>

@@ -36,13 +36,7 @@ internal sealed class SimulatedTopic(
     public void Alter(IReadOnlyDictionary<string, string?> changes)
     {
         var before = Config;
-        Config = Config
-            .RemoveRange(changes.Keys)
-            .AddRange(
-                changes
-                    .Where(change => change.Value is not null)
-                    .Select(change => KeyValuePair.Create(change.Key, change.Value!))
-            );
+        Config = SimulatedSettings.ApplyChanges(Config, changes);
         if (Config.GetValueOrDefault(MinInSyncKey) != before.GetValueOrDefault(MinInSyncKey))
             ClearEligibleLeaders();
     }
