@@ -8,7 +8,16 @@ namespace GitOpsKafka.Adapters.Bus;
 /// Performs one read of the audit log. It uses a dedicated thread because <c>Consume</c> blocks, and stays at most
 /// <see cref="MaxReadAhead"/> records ahead of the caller.
 /// </summary>
-internal sealed class AuditLogReadThread : IDisposable
+/// <param name="maxConsumers">
+/// The maximum number of open consumers. With more than one, the partitions are merged by time. It must be 1 to
+/// follow the topic.
+/// </param>
+internal sealed class AuditLogReadThread(
+    BusClientFactory clients,
+    bool follow,
+    int maxConsumers,
+    CancellationToken cancellationToken
+) : IDisposable
 {
     private const int MaxReadAhead = 1024;
 
@@ -19,39 +28,12 @@ internal sealed class AuditLogReadThread : IDisposable
     );
     private readonly TaskCompletionSource _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly SemaphoreSlim _capacity = new(MaxReadAhead);
-    private readonly BusClientFactory _clients;
-    private readonly bool _follow;
-    private readonly int _maxConsumers;
-    private readonly CancellationToken _cancellationToken;
-
-    private AuditLogReadThread(
-        BusClientFactory clients,
-        bool follow,
-        int maxConsumers,
-        CancellationToken cancellationToken
-    ) => (_clients, _follow, _maxConsumers, _cancellationToken) = (clients, follow, maxConsumers, cancellationToken);
 
     /// <summary>Completes when the thread has disposed its consumer.</summary>
     public Task Completion => _completion.Task;
 
-    public IAsyncEnumerable<AuditLogRecord> Records => ReadAllAsync();
-
-    /// <param name="maxConsumers">
-    /// The maximum number of open consumers. With more than one, the partitions are merged by time. It must be 1 to
-    /// follow the topic.
-    /// </param>
-    public static AuditLogReadThread Start(
-        BusClientFactory clients,
-        AuditLogStart start,
-        bool follow,
-        int maxConsumers,
-        CancellationToken cancellationToken
-    )
-    {
-        var reader = new AuditLogReadThread(clients, follow, maxConsumers, cancellationToken);
-        new Thread(() => reader.Run(start)) { Name = "trail-reader", IsBackground = true }.Start();
-        return reader;
-    }
+    public void Start(AuditLogStart start) =>
+        new Thread(() => Run(start)) { Name = "trail-reader", IsBackground = true }.Start();
 
     /// <param name="maxConsumers">The maximum number of open consumers, including this one.</param>
     public static IConsumer<string, byte[]> CreateConsumer(BusClientFactory clients, int maxConsumers = 1)
@@ -125,9 +107,9 @@ internal sealed class AuditLogReadThread : IDisposable
 
     public void Dispose() => _capacity.Dispose();
 
-    private async IAsyncEnumerable<AuditLogRecord> ReadAllAsync()
+    public async IAsyncEnumerable<AuditLogRecord> ReadAllAsync()
     {
-        await foreach (var record in _records.Reader.ReadAllAsync(_cancellationToken))
+        await foreach (var record in _records.Reader.ReadAllAsync(cancellationToken))
         {
             _capacity.Release();
             yield return record;
@@ -138,7 +120,7 @@ internal sealed class AuditLogReadThread : IDisposable
     {
         try
         {
-            using var consumer = CreateConsumer(_clients, _maxConsumers);
+            using var consumer = CreateConsumer(clients, maxConsumers);
             Read(consumer, start);
             _records.Writer.Complete();
         }
@@ -154,31 +136,31 @@ internal sealed class AuditLogReadThread : IDisposable
 
     private void Read(IConsumer<string, byte[]> consumer, AuditLogStart start)
     {
-        var options = _clients.Options;
-        TimeSpan? timeout = _follow ? null : options.RequestTimeout;
-        var endOffsets = TransientErrors.Retry(() => GetEndOffsets(consumer, options), timeout, _cancellationToken);
-        while (_follow && endOffsets.Count == 0)
+        var options = clients.Options;
+        TimeSpan? timeout = follow ? null : options.RequestTimeout;
+        var endOffsets = TransientErrors.Retry(() => GetEndOffsets(consumer, options), timeout, cancellationToken);
+        while (follow && endOffsets.Count == 0)
         {
-            _cancellationToken.WaitHandle.WaitOne(PollTimeout);
-            endOffsets = TransientErrors.Retry(() => GetEndOffsets(consumer, options), timeout, _cancellationToken);
+            cancellationToken.WaitHandle.WaitOne(PollTimeout);
+            endOffsets = TransientErrors.Retry(() => GetEndOffsets(consumer, options), timeout, cancellationToken);
         }
 
         var partitions = endOffsets.Keys.Select(partition => new TopicPartition(options.Topic, partition)).ToList();
         var positions = TransientErrors.Retry(
             () => ResolveStartOffsets(consumer, partitions, endOffsets, start),
             timeout,
-            _cancellationToken
+            cancellationToken
         );
-        positions.RemoveAll(position => !_follow && position.Offset.Value >= endOffsets[position.Partition.Value]);
-        var records = (_follow, _maxConsumers) switch
+        positions.RemoveAll(position => !follow && position.Offset.Value >= endOffsets[position.Partition.Value]);
+        var records = (follow, maxConsumers) switch
         {
-            (true, _) => new TopicFollower(_clients, _cancellationToken).Follow(consumer, positions),
-            (false, 1) => new SingleConsumerReader(_clients.Options, _cancellationToken).Read(
+            (true, _) => new TopicFollower(clients, cancellationToken).Follow(consumer, positions),
+            (false, 1) => new SingleConsumerReader(clients.Options, cancellationToken).Read(
                 consumer,
                 positions,
                 endOffsets
             ),
-            _ => new MergingPartitionReader(_clients, _maxConsumers, _cancellationToken).Read(
+            _ => new MergingPartitionReader(clients, maxConsumers, cancellationToken).Read(
                 consumer,
                 positions,
                 endOffsets
@@ -190,7 +172,7 @@ internal sealed class AuditLogReadThread : IDisposable
 
     private void Write(AuditLogRecord record)
     {
-        _capacity.Wait(_cancellationToken);
+        _capacity.Wait(cancellationToken);
         _records.Writer.TryWrite(record);
     }
 
@@ -226,7 +208,7 @@ internal sealed class AuditLogReadThread : IDisposable
         {
             // The consumer would resolve Offset.End later, and skip the records that arrive until then.
             return consumer
-                .OffsetsForTimes(times, _clients.Options.RequestTimeout)
+                .OffsetsForTimes(times, clients.Options.RequestTimeout)
                 .ConvertAll(found =>
                     found.Offset == Offset.End ? new(found.TopicPartition, endOffsets[found.Partition.Value]) : found
                 );

@@ -74,10 +74,11 @@ public sealed class AuditLogReader(BusOptions options, ILogger<AuditLogReader> l
     )
     {
         using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        using var thread = AuditLogReadThread.Start(_clients, start, follow, maxConsumers, cancellation.Token);
+        using var thread = new AuditLogReadThread(_clients, follow, maxConsumers, cancellation.Token);
+        thread.Start(start);
         try
         {
-            await foreach (var record in thread.Records.WithCancellation(cancellationToken))
+            await foreach (var record in thread.ReadAllAsync().WithCancellation(cancellationToken))
                 yield return record;
         }
         finally

@@ -75,14 +75,7 @@ public sealed class EventPump : BackgroundService
     private async Task ConsumeAsync(Func<bool> wasTopicRecreated, CancellationToken cancellationToken)
     {
         await EventTopic.EnsureAsync(_clients, _logger, cancellationToken);
-        await PumpThread.RunAsync(
-            _clients,
-            _options,
-            _dispatcher,
-            _assignment,
-            _logger,
-            wasTopicRecreated,
-            cancellationToken
-        );
+        var thread = new PumpThread(_clients, _options, _dispatcher, _assignment, _logger);
+        await thread.RunAsync(wasTopicRecreated, cancellationToken);
     }
 }

@@ -19,13 +19,13 @@ internal sealed class EventSpool : IDisposable
     private readonly ConfirmationWaiters _waiters = new();
     private readonly string _role;
     private readonly long _maxPendingBytes;
-    private readonly SpoolLock _directoryLock;
+    private readonly FileStream _directoryLock;
     private readonly SpoolFile _file;
     private volatile SpoolState _state;
     private long _durableSequence;
     private long _rejectedBytes;
 
-    private EventSpool(string directory, string role, long maxPendingBytes, SpoolLock directoryLock, ILogger logger)
+    private EventSpool(string directory, string role, long maxPendingBytes, FileStream directoryLock, ILogger logger)
     {
         (_role, _maxPendingBytes, _directoryLock) = (role, maxPendingBytes, directoryLock);
         (_file, _state) = SpoolFile.Open(Path.Combine(directory, "events.journal"), role, logger);
@@ -64,7 +64,7 @@ internal sealed class EventSpool : IDisposable
     /// <exception cref="SpoolException">Another process holds the spool.</exception>
     public static EventSpool Open(string directory, string role, long maxPendingBytes, ILogger logger)
     {
-        var directoryLock = SpoolLock.Acquire(directory);
+        var directoryLock = LockDirectory(directory);
         try
         {
             return new EventSpool(directory, role, maxPendingBytes, directoryLock, logger);
@@ -178,6 +178,24 @@ internal sealed class EventSpool : IDisposable
             _file.Dispose();
         _directoryLock.Dispose();
         _flush.Dispose();
+    }
+
+    /// <summary>Creates the directory, and locks it until the file is closed or the process terminates.</summary>
+    private static FileStream LockDirectory(string directory)
+    {
+        Directory.CreateDirectory(directory);
+        var path = Path.Combine(directory, "lock");
+        try
+        {
+            return new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+        }
+        catch (IOException exception)
+        {
+            throw new SpoolException(
+                $"{path} is locked by another process; give each process its own spool directory",
+                exception
+            );
+        }
     }
 
     private void Append(PendingEvent[] events, long reserveBytes)

@@ -28,7 +28,7 @@ internal sealed class PumpThread
     private readonly WorkerAssignment _assignment;
     private bool _hasAssignmentChanged;
 
-    private PumpThread(
+    public PumpThread(
         BusClientFactory clients,
         PumpOptions options,
         PumpDispatcher dispatcher,
@@ -61,23 +61,14 @@ internal sealed class PumpThread
     /// <summary>Runs until it is canceled, and then releases its partitions.</summary>
     /// <param name="wasTopicRecreated">Is asked at the end. If it was, the group continues from offset 0.</param>
     /// <exception cref="KafkaException">The consumer failed with a fatal error.</exception>
-    public static Task RunAsync(
-        BusClientFactory clients,
-        PumpOptions options,
-        PumpDispatcher dispatcher,
-        WorkerAssignment assignment,
-        ILogger logger,
-        Func<bool> wasTopicRecreated,
-        CancellationToken cancellationToken
-    )
+    public Task RunAsync(Func<bool> wasTopicRecreated, CancellationToken cancellationToken)
     {
-        var pump = new PumpThread(clients, options, dispatcher, assignment, logger);
-        new Thread(() => pump.Run(wasTopicRecreated, cancellationToken))
+        new Thread(() => Run(wasTopicRecreated, cancellationToken))
         {
             Name = "event-pump",
             IsBackground = true,
         }.Start();
-        return pump._completion.Task;
+        return _completion.Task;
     }
 
     private void Run(Func<bool> wasTopicRecreated, CancellationToken cancellationToken)
