@@ -19,18 +19,15 @@ internal static class ConditionalWrite
     )
     {
         InstallationObjects.RequireState(live, data.Select(entry => entry.Key));
-        var metadata = new JsonObject { ["name"] = key.Name, ["namespace"] = key.Namespace };
-        if (live is not null)
-        {
-            metadata["uid"] = live.Uid;
-            metadata["resourceVersion"] = live.ResourceVersion;
-        }
-
-        var json = key.Type.NewObject(metadata);
+        var json = key.NewObject();
         json["data"] = data;
         var desired = KubeObject.Of(key.Type, json);
         return live is null
             ? kubernetes.CreateAsync(desired, cancellationToken)
-            : kubernetes.ApplyAsync(desired, new ApplyOptions(MetadataKeys.FieldManager), cancellationToken);
+            : kubernetes.ApplyAsync(
+                Preconditions.Require(desired, live),
+                new ApplyOptions(MetadataKeys.FieldManager),
+                cancellationToken
+            );
     }
 }
