@@ -19,6 +19,13 @@ public static class Operations
     /// </summary>
     private const int MaxSeriesPerMetric = 10_000;
 
+    private static readonly string[] MetricsPerResource =
+    [
+        "gitopskafka.cluster.*",
+        "gitopskafka.certificate.*",
+        "gitopskafka.source.*",
+    ];
+
     public static IServiceCollection AddOperations(this IServiceCollection services)
     {
         // Probes and scrapes arrive every few seconds, and ASP.NET Core would log six lines for each.
@@ -26,22 +33,12 @@ public static class Operations
         services
             .AddOpenTelemetry()
             .WithMetrics(metrics =>
-                metrics
-                    .AddMeter("GitOpsKafka.*")
-                    .AddView(
-                        "gitopskafka.cluster.*",
-                        new MetricStreamConfiguration { CardinalityLimit = MaxSeriesPerMetric }
-                    )
-                    .AddView(
-                        "gitopskafka.certificate.*",
-                        new MetricStreamConfiguration { CardinalityLimit = MaxSeriesPerMetric }
-                    )
-                    .AddView(
-                        "gitopskafka.source.*",
-                        new MetricStreamConfiguration { CardinalityLimit = MaxSeriesPerMetric }
-                    )
-                    .AddPrometheusExporter()
-            );
+            {
+                metrics.AddMeter("GitOpsKafka.*");
+                foreach (var name in MetricsPerResource)
+                    metrics.AddView(name, new MetricStreamConfiguration { CardinalityLimit = MaxSeriesPerMetric });
+                metrics.AddPrometheusExporter();
+            });
         return services;
     }
 
