@@ -53,6 +53,10 @@ public abstract class KindObserver
         CancellationToken cancellationToken
     ) => Task.FromResult<ChangePreview?>(null);
 
+    /// <summary>Returns the parent of each live resource of the observed kind, with duplicates.</summary>
+    protected IEnumerable<ResourceKey> FindParents(ObservedState live) =>
+        live.OfType(Type).Values.Select(ResourceKinds.ParentOf).OfType<ResourceKey>();
+
     internal abstract Task<object> ObserveViewAsync(ResourceKey server, CancellationToken cancellationToken);
 
     internal abstract Task<object> PreviewViewAsync(

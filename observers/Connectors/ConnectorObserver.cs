@@ -21,11 +21,7 @@ internal class ConnectorObserver(IConnectApiProvider connects)
 
     /// <summary>Returns the Connect clusters that have a KafkaConnector.</summary>
     public override IEnumerable<ResourceKey> FindServers(ObservedState live) =>
-        live.OfType(Type)
-            .Values.Select(ResourceKinds.ParentOf)
-            .OfType<ResourceKey>()
-            .Where(server => server.Kind == ServerType.Kind)
-            .Distinct();
+        FindParents(live).Where(server => server.Kind == ServerType.Kind).Distinct();
 
     public override Task<ChangePreview?> PreviewChangeAsync(
         ResourceKey server,

@@ -36,7 +36,7 @@ internal class GroupObserver(IKafkaAdminProvider kafka) : KindObserver<GroupConf
 
     /// <summary>Most clusters have no KafkaGroup, and need no request.</summary>
     public override IEnumerable<ResourceKey> FindServers(ObservedState live) =>
-        base.FindServers(live).Intersect(live.OfType(Type).Values.Select(ResourceKinds.ParentOf).OfType<ResourceKey>());
+        base.FindServers(live).Intersect(FindParents(live));
 
     public override async Task<GroupConfigsView> ObserveAsync(ResourceKey server, CancellationToken cancellationToken)
     {

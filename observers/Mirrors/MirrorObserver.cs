@@ -15,8 +15,7 @@ internal sealed class MirrorObserver(IConnectApiProvider connects) : KindObserve
 
     public override ResourceType ServerType => ResourceKinds.Connects;
 
-    public override IEnumerable<ResourceKey> FindServers(ObservedState live) =>
-        live.OfType(Type).Values.Select(ResourceKinds.ParentOf).OfType<ResourceKey>().Distinct();
+    public override IEnumerable<ResourceKey> FindServers(ObservedState live) => FindParents(live).Distinct();
 
     /// <summary>The connectors of a new mirror are not planned until a worker has created its Secret.</summary>
     public override Task<ChangePreview?> PreviewChangeAsync(

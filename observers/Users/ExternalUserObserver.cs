@@ -16,11 +16,8 @@ internal sealed class ExternalUserObserver(IKafkaAdminProvider kafka) : KindObse
     public override ResourceType ServerType => ResourceKinds.ExternalClusters;
 
     /// <summary>Only clusters that have a KafkaUser are polled.</summary>
-    public override bool ShouldPoll(KubeObject server, ObservedState live)
-    {
-        var cluster = ResourceKinds.ResourceOf(server.Key);
-        return live.OfType(Type).Values.Any(user => ResourceKinds.ParentOf(user) == cluster);
-    }
+    public override bool ShouldPoll(KubeObject server, ObservedState live) =>
+        FindParents(live).Contains(ResourceKinds.ResourceOf(server.Key));
 
     public override Task<UserListing> ObserveAsync(ResourceKey server, CancellationToken cancellationToken) =>
         kafka.For(server).ListUsersAsync(null, cancellationToken);

@@ -18,11 +18,8 @@ internal sealed class UserObserver(IKafkaAdminProvider kafka)
     public override ResourceType ServerType => ResourceKinds.Clusters;
 
     /// <summary>Only clusters that have a KafkaUser are polled.</summary>
-    public override bool ShouldPoll(KubeObject server, ObservedState live)
-    {
-        var cluster = ResourceKinds.ResourceOf(server.Key);
-        return live.OfType(Type).Values.Any(user => ResourceKinds.ParentOf(user) == cluster);
-    }
+    public override bool ShouldPoll(KubeObject server, ObservedState live) =>
+        FindParents(live).Contains(ResourceKinds.ResourceOf(server.Key));
 
     public override Task<ImmutableSortedDictionary<string, UserView>> ObserveAsync(
         ResourceKey server,
