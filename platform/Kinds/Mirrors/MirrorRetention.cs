@@ -105,14 +105,15 @@ public sealed class MirrorRetention
         if (shorter.Count > 0)
             return Describe([.. shorter]);
 
+        var reported = DefaultsIn(inTarget);
         foreach (var (name, source, existing) in added)
         {
-            if (FindInheritedSetting(source, existing, defaults) is { } key)
-                return $"topic {name} would inherit {key}={defaults[key]} in the target, which then deletes records "
+            if (FindInheritedSetting(source, existing, reported, defaults) is var (key, value))
+                return $"topic {name} would inherit {key}={value} in the target, which then deletes records "
                     + $"that the source may keep, so set {key} in a KafkaTopic of the target";
         }
 
-        return running is null ? FindLossOfLaterTopics(mirror, selection, inSource, defaults) : null;
+        return running is null ? FindLossOfLaterTopics(mirror, selection, inSource, reported, defaults) : null;
     }
 
     /// <summary>Returns whether <c>spec.config</c> asks for the defaults of the target, whatever they are.</summary>
@@ -133,19 +134,28 @@ public sealed class MirrorRetention
     internal static bool? Compacts(IReadOnlyDictionary<string, string> config) =>
         SettingComparison.Items(config, PolicyKey)?.Contains("compact");
 
-    /// <summary>Returns the key of a size limit or a compaction that only the copy would inherit, or null.</summary>
+    /// <summary>Returns a size limit or a compaction that only the copy would inherit, as a key and a value; or null.</summary>
     /// <param name="existing">Null if MirrorMaker creates the copy, with the settings that the source's topic overrides.</param>
-    private static string? FindInheritedSetting(
+    /// <param name="reported">The defaults that Kafka reports for the target, which someone may have set by hand.</param>
+    private static (string Key, string Value)? FindInheritedSetting(
         TopicRetention source,
         TopicRetention? existing,
+        TopicRetention reported,
         Dictionary<string, string> defaults
     )
     {
-        var copy = existing ?? source;
-        if (!copy.HasOwnPolicy && !source.Compacts && Compacts(defaults) == true)
-            return PolicyKey;
-        return !copy.HasOwnBytes && SettingComparison.Limit(defaults, SizeKey) < source.Bytes ? SizeKey : null;
+        var (copy, inherited) = (existing ?? source, existing ?? reported);
+        if (!copy.HasOwnPolicy && !source.Compacts && (inherited.Compacts || Compacts(defaults) == true))
+            return (PolicyKey, "compact");
+
+        var bytes = Math.Min(inherited.Bytes, SettingComparison.Limit(defaults, SizeKey) ?? TopicRetention.Unlimited);
+        return !copy.HasOwnBytes && bytes < source.Bytes ? (SizeKey, $"{bytes}") : null;
     }
+
+    /// <summary>Returns a topic that shows the default size limit and policy. Without one, they count as unlimited.</summary>
+    private static TopicRetention DefaultsIn(RetentionView cluster) =>
+        cluster.Topics.Values.FirstOrDefault(topic => topic is { HasOwnBytes: false, HasOwnPolicy: false })
+        ?? new TopicRetention(TopicRetention.Unlimited, IsOwn: false);
 
     /// <summary>
     /// A pattern also selects topics that do not exist yet, and MirrorMaker copies them without another change. A selected
@@ -156,6 +166,7 @@ public sealed class MirrorRetention
         KafkaMirror mirror,
         NameSelection selection,
         RetentionView inSource,
+        TopicRetention reported,
         Dictionary<string, string> defaults
     )
     {
@@ -175,11 +186,8 @@ public sealed class MirrorRetention
             return $"a later topic would inherit the retention {Format(retention)} in the target but "
                 + $"{Format(inherited.Milliseconds)} in the source; {Remedy}";
 
-        // If no topic shows the defaults of the source, they may keep everything.
-        var later = inSource.Topics.Values.FirstOrDefault(topic => topic is { HasOwnBytes: false, HasOwnPolicy: false })
-            ?? new TopicRetention(TopicRetention.Unlimited, IsOwn: false);
-        return FindInheritedSetting(later, existing: null, defaults) is { } key
-            ? $"a later topic would inherit {key}={defaults[key]} in the target; {Remedy}"
+        return FindInheritedSetting(DefaultsIn(inSource), existing: null, reported, defaults) is var (key, value)
+            ? $"a later topic would inherit {key}={value} in the target; {Remedy}"
             : null;
     }
 

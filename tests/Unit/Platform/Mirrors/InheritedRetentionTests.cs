@@ -34,6 +34,25 @@ public sealed class InheritedRetentionTests
     }
 
     [Theory]
+    [InlineData("orders.v1")]
+    [InlineData("refunds")]
+    public void Copy_must_not_inherit_a_size_limit_that_was_set_by_hand(string inTarget)
+    {
+        var topic = new TopicRetention(Week, IsOwn: true);
+
+        var loss = MirrorRetention.FindInheritedLoss(
+            (KafkaMirror)MirrorPlanningTests.Mirror.Value,
+            new MirrorConnection { Target = "orders" },
+            (KafkaCluster)World.Cluster().Value,
+            new RetentionView(new Dictionary<string, TopicRetention> { ["orders.v1"] = topic }),
+            new RetentionView(new Dictionary<string, TopicRetention> { [inTarget] = topic with { Bytes = 1000 } }),
+            running: null
+        );
+
+        Assert.Contains("would inherit retention.bytes=1000 ", loss, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("orders.*", """{"log.retention.hours": 24}""", true)]
     [InlineData("orders.*", "{}", false)]
     [InlineData("orders.v1", """{"log.retention.hours": 24}""", false)]
