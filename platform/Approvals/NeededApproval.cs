@@ -40,11 +40,11 @@ public sealed record NeededApproval
 
     /// <returns>Null if the hazards destroy no records.</returns>
     public static NeededApproval? ForUpdate(IEnumerable<Hazard> hazards, DesiredResource desired) =>
-        Hazard.Combine(hazards.Where(hazard => hazard.Result is not null)).SingleOrDefault() is { } loss
+        Hazard.Combine(hazards.Where(hazard => hazard.Result is not null)).ToList() is [_, ..] losses
             ? new NeededApproval
             {
-                Result = loss.Result!,
-                Reason = $"the change has the risk {loss}",
+                Result = string.Join(' ', losses.Select(loss => loss.Result)),
+                Reason = $"the change has the risk {string.Join(" and ", losses)}",
                 ManifestHash = desired.Hash,
             }
             : null;

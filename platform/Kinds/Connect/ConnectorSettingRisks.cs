@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -10,6 +11,8 @@ namespace GitOpsKafka.Platform.Kinds.Connect;
 /// </summary>
 internal static partial class ConnectorSettingRisks
 {
+    public const string GroupKey = "consumer.override.group.id";
+
     private const string Tolerance = "errors.tolerance";
 
     /// <summary>Returns at most one hazard for each of the changed keys.</summary>
@@ -29,6 +32,7 @@ internal static partial class ConnectorSettingRisks
                     && SettingComparison.Items(settings.After, key) is null or [],
                 "the removal of the dead letter queue"
             ),
+            GroupKey => RateGroup(settings),
             "topics" => SkipsIf(LosesTopic(settings, key), "the removal of a topic"),
             "consumer.override.auto.offset.reset" => SkipsIf(SkipsOnReset(settings, key), $"a change of {key}"),
             // The consumer would commit records that the sink has not written yet.
@@ -40,6 +44,19 @@ internal static partial class ConnectorSettingRisks
             // A wrong converter, credential or plugin setting fails the tasks.
             _ => new Hazard(RiskClass.Availability, $"a change of {key}"),
         };
+
+    /// <summary>The offsets of a sink belong to its consumer group, so another group needs an approval.</summary>
+    private static Hazard? RateGroup(SettingComparison settings)
+    {
+        var standard = $"connect-{settings.After.GetValueOrDefault("name")}";
+        var group = settings.After.GetValueOrDefault(GroupKey, standard);
+        return group == settings.Before.GetValueOrDefault(GroupKey, standard)
+            ? null
+            : new Hazard(RiskClass.SkippedRecords, $"a change of {GroupKey}")
+            {
+                Result = Approval.OfSetting("group", group),
+            };
+    }
 
     private static Hazard? SkipsIf(bool condition, string cause) =>
         condition ? new Hazard(RiskClass.SkippedRecords, cause) : null;
@@ -67,7 +84,7 @@ internal static partial class ConnectorSettingRisks
     /// The words in the last group are those that plugins commonly use, such as <c>table.include.list</c>.
     /// </summary>
     [GeneratedRegex(
-        @"^(connector\.class|file|(transforms|predicates)(\..*)?|.*\.override\.(bootstrap\.servers|group\.id))$"
+        @"^(connector\.class|file|(transforms|predicates)(\..*)?|.*\.override\.bootstrap\.servers)$"
             + @"|(^|[._-])(include|exclude|whitelist|blacklist|filter|query|offsets?|slot|snapshot\.mode"
             + @"|topics?|tables?)($|[._-])",
         RegexOptions.ExplicitCapture

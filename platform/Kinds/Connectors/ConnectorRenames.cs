@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors.Rules;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -14,8 +15,6 @@ namespace GitOpsKafka.Platform.Kinds.Connectors;
 /// </summary>
 internal static class ConnectorRenames
 {
-    private const string GroupKey = "consumer.override.group.id";
-
     public static IEnumerable<Hazard> Rate(KafkaConnector created, RiskContext context)
     {
         var existing = context.Observed.Connectors.GetValueOrDefault(created.ConnectKey);
@@ -45,13 +44,17 @@ internal static class ConnectorRenames
                 desired.Value is KafkaConnector && observed.Find(desired.Manifest.Key) is null
             )
             .Select(desired => (KafkaConnector)desired.Value)
-            .FirstOrDefault(created => IsRename(old, created, observed));
+            .Where(created => IsRename(old, created, observed))
+            .MinBy(created => ChangedKeys(old, created).Count());
         return renamed is null || HasSuccessor(old, revision)
             ? null
             : $"{renamed.Key} replaces connector {old.ConnectorName} without its offsets, so it may repeat or skip records";
     }
 
-    /// <summary>Blocks the creation of a renamed connector until the removal of the old one is approved.</summary>
+    /// <summary>
+    /// Blocks the creation of a renamed connector until the removal of the old one is approved. A stopped one is created,
+    /// so that it can get its offsets first.
+    /// </summary>
     public static Change AwaitRemoval(Change change, IReadOnlyList<Change> deletions, ObservedState observed)
     {
         if (
@@ -59,7 +62,8 @@ internal static class ConnectorRenames
             is not {
                 Operation: ChangeOperation.Create,
                 Blocked: null,
-                Desired: { IsUnmanaged: false, Value: KafkaConnector created }
+                Desired:
+                { IsUnmanaged: false, Value: KafkaConnector { Spec.State: not ConnectorState.Stopped } created }
             }
         )
             return change;
@@ -84,11 +88,10 @@ internal static class ConnectorRenames
 
     /// <summary>
     /// Returns whether a new connector may do the same work as one that has run, but without its offsets. Only the plugin
-    /// knows which settings select the records of a source. A stopped connector can still get offsets before it starts.
+    /// knows which settings select the records of a source.
     /// </summary>
     private static bool IsRename(KafkaConnector old, KafkaConnector created, ObservedState observed) =>
         old.Status?.State is not null
-        && created.Spec.State != ConnectorState.Stopped
         && (old.ConnectKey, old.ConnectorName) != (created.ConnectKey, created.ConnectorName)
         && ShortClassOf(old) == ShortClassOf(created)
         && AreRelated(old, created)
@@ -103,9 +106,7 @@ internal static class ConnectorRenames
     private static bool AreRelated(KafkaConnector old, KafkaConnector created) =>
         old.Key.Namespace == created.Key.Namespace
         || old.ConnectKey == created.ConnectKey
-        || new SettingComparison(ConnectorConfig.Of(old), ConnectorConfig.Of(created)).ChangedKeys.All(key =>
-            key is "name" or "tasks.max" or "connector.class"
-        );
+        || ChangedKeys(old, created).All(key => key is "name" or "tasks.max" or "connector.class");
 
     /// <summary>A sink with <c>topics.regex</c> may read any topic.</summary>
     private static bool ReadOtherTopics(KafkaConnector first, KafkaConnector second) =>
@@ -134,12 +135,13 @@ internal static class ConnectorRenames
                 ShortClassOf(old) == ShortClassOf(created) && Handovers.IsPruned(old, revision, context.Observed)
             )
             .Where(old => !HasSuccessor(old, revision))
-            .OrderBy(old =>
-                new SettingComparison(ConnectorConfig.Of(old), ConnectorConfig.Of(created)).ChangedKeys.Count()
-            )
+            .OrderBy(old => ChangedKeys(old, created).Count())
             .ThenBy(old => old.Key)
             .FirstOrDefault();
     }
+
+    private static IEnumerable<string> ChangedKeys(KafkaConnector old, KafkaConnector created) =>
+        new SettingComparison(ConnectorConfig.Of(old), ConnectorConfig.Of(created)).ChangedKeys;
 
     private static bool HasSuccessor(KafkaConnector old, Revision revision) =>
         revision.Resources.Values.Any(desired =>
@@ -157,5 +159,5 @@ internal static class ConnectorRenames
     }
 
     private static string GroupOf(KafkaConnector sink) =>
-        sink.Settings().Text(GroupKey) ?? $"connect-{sink.ConnectorName}";
+        sink.Settings().Text(ConnectorSettingRisks.GroupKey) ?? $"connect-{sink.ConnectorName}";
 }

@@ -35,17 +35,47 @@ public sealed class ConnectorRenameTests : ServiceScenario
             Assert.Equal([Renamed.Name], Connectors);
         });
 
-    [Theory]
-    [InlineData("config: {table: orders}, state: stopped", "orders")]
-    [InlineData("config: {table: orders}, connectorName: import", "import")]
-    public void Replacement_that_repeats_nothing_needs_no_approval(string spec, string expected) =>
+    [Fact]
+    public void Stopped_replacement_is_created_while_the_old_connector_keeps_running() =>
         Platform.Run(async () =>
         {
             await CommitConnectorAsync(Import);
 
-            await CommitConnectorAsync(Renamed, spec);
+            await CommitConnectorAsync(Renamed, "config: {table: orders}, state: stopped");
 
-            Assert.Equal([expected], Connectors);
+            Assert.Equal([Import.Name, Renamed.Name], Connectors.Order());
+            await AssertReasonAsync(Import, "Blocked", "ApprovalRequired");
+        });
+
+    [Theory]
+    [InlineData("import", "archive", false)]
+    [InlineData("orders", "archive", false)]
+    [InlineData("import", "connect-import", true)]
+    public void Another_consumer_group_waits_for_an_approval(string resource, string group, bool isApplied) =>
+        Platform.Run(async () =>
+        {
+            const string GroupKey = "consumer.override.group.id";
+            await CommitConnectorAsync(Import, "config: {topics: orders}", "Sink");
+
+            await CommitConnectorAsync(
+                ResourceKey.Of(Import.Kind, Import.Namespace, resource),
+                $"connectorName: import, config: {{topics: orders, {GroupKey}: {group}}}",
+                "Sink"
+            );
+
+            var connector = Platform.Environment.Connects.Group(Legacy).Connectors[Import.Name];
+            Assert.Equal(isApplied, connector.Config.ContainsKey(GroupKey));
+        });
+
+    [Fact]
+    public void Resource_that_keeps_the_name_of_the_connector_needs_no_approval() =>
+        Platform.Run(async () =>
+        {
+            await CommitConnectorAsync(Import);
+
+            await CommitConnectorAsync(Renamed, "config: {table: orders}, connectorName: import");
+
+            Assert.Equal([Import.Name], Connectors);
             Assert.Null(await Platform.FindAsync(Import));
         });
 
