@@ -38,7 +38,9 @@ internal static class SnapshotComparison
             if (!left.Objects.ContainsKey(name))
                 differences.Add(new SnapshotDifference(name, "", null, SnapshotDifference.Exists));
             else if (!right.Objects.ContainsKey(name))
-                differences.Add(new SnapshotDifference(name, "", SnapshotDifference.Exists, null));
+                differences.Add(
+                    new SnapshotDifference(name, "", SnapshotDifference.Exists, null) { OnlyLeft = left.Get(name) }
+                );
             else if (!AreIdentical(left.Get(name), right.Get(name)))
                 differences.AddRange(Compare(name, readLeft(name), readRight(name)));
         }

@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 /// <summary>One value that differs between two snapshots. Immutable.</summary>
@@ -13,6 +15,9 @@ internal sealed record SnapshotDifference(string Name, string Path, string? Left
     public const string Exists = "exists";
 
     private const int MaxValueLength = 200;
+
+    /// <summary>The object, if only the first snapshot has it.</summary>
+    public JsonElement OnlyLeft { get; init; }
 
     /// <summary>The sort of the object and the path without list keys, for grouping similar differences.</summary>
     public string Category => $"{ObjectName.Parse(Name).Sort} {JsonLeaves.WithoutKeys(Path)}".TrimEnd();

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
@@ -166,10 +167,8 @@ internal static partial class LegitimateDifferences
             When = (difference, step) =>
                 difference.Right is null
                 && ObjectName.Parse(difference.Name).Name.StartsWith("connector-offsets-", StringComparison.Ordinal)
-                && step.Active.Keys.Any(key =>
-                    (step.Active.IsOnlyObserved(key) || step.IsReported(key))
-                    && step.Active[key].Field("spec", "offsets").Exists()
-                ),
+                && ResourceKey.Parse(difference.OnlyLeft.Text("spec", "resource")!) is var connector
+                && (step.Active.IsOnlyObserved(connector) || step.IsReported(connector)),
         },
         new("KafkaOperation", "", "A record is deleted with its namespace.")
         {
