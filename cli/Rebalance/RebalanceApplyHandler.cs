@@ -113,6 +113,10 @@ internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi
     {
         services.Console.Note("Run 'gitopskafka rebalance plan' to preview the moves. Start the rebalance? [y/N]");
         using var reader = new StreamReader(services.OpenInput());
-        return await reader.ReadLineAsync(cancellationToken) is "y" or "Y" or "yes";
+        // A read from the terminal ignores the token, and Ctrl+C must still end the command.
+        return await reader.ReadLineAsync(cancellationToken).AsTask().WaitAsync(cancellationToken)
+            is "y"
+                or "Y"
+                or "yes";
     }
 }
