@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Backups;
 
@@ -34,9 +35,5 @@ internal sealed class PlanBackups(ObservedState? observed, IReadOnlyDictionary<R
     }
 
     /// <summary>Joins names, and only counts those that exceed the limit.</summary>
-    public static string List(IReadOnlyList<string> names)
-    {
-        var listed = string.Join(", ", names.Take(MaxListedNames));
-        return names.Count > MaxListedNames ? $"{listed} and {names.Count - MaxListedNames} more" : listed;
-    }
+    public static string List(IReadOnlyList<string> names) => Print.List(names, MaxListedNames);
 }

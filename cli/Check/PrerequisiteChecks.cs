@@ -5,6 +5,7 @@ using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Check;
 
@@ -67,9 +68,7 @@ internal sealed partial class PrerequisiteChecks(LiveInstallation installation, 
         var missing = await FindMissingAsync(required, cancellationToken);
         if (missing.Count > 0)
         {
-            var more = missing.Count > MaxListedPermissions ? $" and {missing.Count - MaxListedPermissions} more" : "";
-            var message =
-                $"an installation needs the permissions {string.Join(", ", missing.Take(MaxListedPermissions))}{more}";
+            var message = $"an installation needs the permissions {Print.List(missing, MaxListedPermissions)}";
             return RequiresPermissions
                 ? CheckResult.Failed(name, message, Remedy)
                 : CheckResult.Warning(name, message, Remedy);

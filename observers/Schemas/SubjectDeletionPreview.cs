@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Observers.Schemas;
@@ -59,9 +60,6 @@ internal static class SubjectDeletionPreview
             select delete.Subject,
         ];
 
-    private static string Describe(List<string> subjects)
-    {
-        var listed = string.Join(", ", subjects.Order(StringComparer.Ordinal).Take(MaxListedSubjects));
-        return subjects.Count > MaxListedSubjects ? $"{listed} and {subjects.Count - MaxListedSubjects} more" : listed;
-    }
+    private static string Describe(List<string> subjects) =>
+        Print.List(subjects.Order(StringComparer.Ordinal), MaxListedSubjects);
 }

@@ -113,12 +113,11 @@ internal static class ConnectorPlanning
         if (omitted.IsEmpty)
             return null;
 
-        var keys = string.Join(", ", omitted.Take(MaxListedKeys).Select(key => Print.Value(key)));
-        var more = omitted.Length > MaxListedKeys ? $" and {omitted.Length - MaxListedKeys} more" : "";
+        var keys = Print.List(omitted.Select(key => Print.Value(key)), MaxListedKeys);
         return new BlockReason(
             ServiceReasons.UndeclaredConfig,
             $"connector {connector.ConnectorName} already exists with configuration that the manifest omits: "
-                + $"{keys}{more}; "
+                + $"{keys}; "
                 + "add the keys to spec.config or spec.preservedConfig, or remove them in Kafka Connect"
         );
     }

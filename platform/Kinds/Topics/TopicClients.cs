@@ -120,6 +120,5 @@ public static class TopicClients
 
     /// <summary>A client chooses the ID of its group, so each name is quoted and shortened.</summary>
     private static string Quote(List<string> names) =>
-        string.Join(", ", names.Order(StringComparer.Ordinal).Take(MaxNames).Select(name => Print.Value(name)))
-        + (names.Count > MaxNames ? $" and {names.Count - MaxNames} more" : "");
+        Print.List(names.Order(StringComparer.Ordinal).Select(name => Print.Value(name)), MaxNames);
 }

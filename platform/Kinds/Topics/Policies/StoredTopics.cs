@@ -148,11 +148,9 @@ public sealed class StoredTopics
 
     private static string Describe(List<StorageClaim> kept)
     {
-        var listed = kept.Take(MaxListedTopics)
-            .Select(claim => $"{claim.TopicName} ({Print.Bytes(long.CreateSaturating(claim.Bytes))})");
-        var rest = kept.Count > MaxListedTopics ? $" and {kept.Count - MaxListedTopics} more" : "";
+        var listed = kept.Select(claim => $"{claim.TopicName} ({Print.Bytes(long.CreateSaturating(claim.Bytes))})");
         return "these topics still count, because Kafka keeps them without a matching KafkaTopic: "
-            + $"{string.Join(", ", listed)}{rest}; to release a topic's storage, delete it in Kafka, or adopt it with "
+            + $"{Print.List(listed, MaxListedTopics)}; to release a topic's storage, delete it in Kafka, or adopt it with "
             + "a KafkaTopic and then lower its retention.bytes or delete that resource with deletionPolicy: Delete";
     }
 
