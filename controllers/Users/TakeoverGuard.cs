@@ -18,6 +18,7 @@ internal sealed class TakeoverGuard(
     IdentityGuard identities,
     CredentialReconciler credentials,
     PasswordVerifier verifier,
+    AclRevoker revoker,
     ApprovalGuard approvals
 )
 {
@@ -59,9 +60,12 @@ internal sealed class TakeoverGuard(
                 hazards = [.. UserTakeovers.Find(user, applied, observed, keepsPassword: true)];
         }
 
-        return
-            NeededApproval.ForUpdate(hazards, run.Desired) is { } needed
-            && await approvals.CheckAsync(run, needed, cancellationToken) is { } block
+        if (NeededApproval.ForUpdate(hazards, run.Desired) is not { } needed || run.IsApproved(needed.Result))
+            return null;
+
+        // The report ends the retries, so it must follow the revocation.
+        await revoker.RevokeAsync(run, change, cancellationToken);
+        return await approvals.CheckAsync(run, needed, cancellationToken) is { } block
             ? new StepResult.Failed(block)
             : null;
     }

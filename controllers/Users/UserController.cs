@@ -150,11 +150,7 @@ internal sealed class UserController(
         if (await takeovers.CheckAsync(run, change, observed, access, cancellationToken) is { } unapproved)
         {
             if (unapproved is StepResult.Failed failure)
-            {
-                await revoker.RevokeAsync(run, change, cancellationToken);
                 await ReportAsync(run, new Health.Stalled(failure.Reason, failure.Message), cancellationToken);
-            }
-
             return unapproved;
         }
 
