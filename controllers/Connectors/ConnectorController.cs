@@ -1,7 +1,9 @@
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -26,6 +28,7 @@ internal sealed class ConnectorController(
     PolicyReader policies,
     OffsetChanger offsets,
     ConnectorRestarter restarts,
+    ApprovalGuard approvals,
     DeletionGate gate
 ) : ServerObjectController<KafkaConnector>(resources, cache, status)
 {
@@ -92,6 +95,16 @@ internal sealed class ConnectorController(
             );
             return run.Complete(observed);
         }
+
+        // The reconciler does not observe a Connect cluster before its first connector, which may be an adopted one.
+        var hazards = (change?.Effects ?? [])
+            .OfType<ConnectorEffect.ConfigureConnector>()
+            .SelectMany(effect => ConnectorRisks.Of(effect, connector, observed));
+        if (
+            NeededApproval.ForUpdate(hazards, run.Desired) is { } needed
+            && await approvals.CheckAsync(run, needed, cancellationToken) is { } unapproved
+        )
+            return new StepResult.Failed(unapproved);
 
         var record = OffsetRequests.FindRecord(connector, observed);
         if (record is not null)

@@ -51,10 +51,7 @@ internal static class ConnectorRenames
             : $"{renamed.Key} replaces connector {old.ConnectorName} without its offsets, so it may repeat or skip records";
     }
 
-    /// <summary>
-    /// Blocks the creation of a renamed connector until the removal of the old one is approved. A stopped one is created,
-    /// so that it can get its offsets first.
-    /// </summary>
+    /// <summary>Blocks the creation of a renamed connector until the removal of the old one is approved.</summary>
     public static Change AwaitRemoval(Change change, IReadOnlyList<Change> deletions, ObservedState observed)
     {
         if (
@@ -62,8 +59,7 @@ internal static class ConnectorRenames
             is not {
                 Operation: ChangeOperation.Create,
                 Blocked: null,
-                Desired:
-                { IsUnmanaged: false, Value: KafkaConnector { Spec.State: not ConnectorState.Stopped } created }
+                Desired: { IsUnmanaged: false, Value: KafkaConnector created }
             }
         )
             return change;

@@ -8,7 +8,7 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
 /// <summary>Rates what a change of a connector means for the records that it copies. Pure.</summary>
-internal static class ConnectorRisks
+public static class ConnectorRisks
 {
     private const string OffsetChange = "the change of its offsets";
 
@@ -28,7 +28,9 @@ internal static class ConnectorRisks
         foreach (
             var hazard in ConnectorSettingRisks.Of(
                 settings,
-                settings.ChangedKeys.Where(key => !connector.Preserves(key))
+                settings.ChangedKeys.Where(key =>
+                    !connector.Preserves(key) && (key != ConnectorSettingRisks.GroupKey || !previous.Preserves(key))
+                )
             )
         )
             yield return hazard;

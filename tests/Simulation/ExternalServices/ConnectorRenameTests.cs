@@ -15,6 +15,7 @@ public sealed class ConnectorRenameTests : ServiceScenario
     [Theory]
     [InlineData("config: {table: orders}")]
     [InlineData("config: {table: orders, batch.size: 500}")]
+    [InlineData("config: {table: orders}, state: stopped")]
     public void Rename_waits_for_the_approval_and_a_revert_cancels_it(string spec) =>
         Platform.Run(async () =>
         {
@@ -36,14 +37,24 @@ public sealed class ConnectorRenameTests : ServiceScenario
         });
 
     [Fact]
-    public void Stopped_replacement_is_created_while_the_old_connector_keeps_running() =>
+    public void First_resource_of_a_Connect_cluster_does_not_give_an_existing_sink_another_group() =>
         Platform.Run(async () =>
         {
-            await CommitConnectorAsync(Import);
+            await CommitAsync(Service(Legacy, "allowDeletion: true"));
+            var config = new Dictionary<string, string>
+            {
+                ["name"] = Import.Name,
+                ["connector.class"] = "com.example.Sink",
+                ["topics"] = "orders",
+            };
+            await Platform.Environment.Connects.For(Legacy).ConfigureConnectorAsync(Import.Name, config, default);
 
-            await CommitConnectorAsync(Renamed, "config: {table: orders}, state: stopped");
+            await CommitConnectorAsync(Import, "config: {topics: orders, consumer.override.group.id: archive}", "Sink");
 
-            Assert.Equal([Import.Name, Renamed.Name], Connectors.Order());
+            Assert.Equal(
+                config.Count,
+                Platform.Environment.Connects.Group(Legacy).Connectors[Import.Name].Config.Count
+            );
             await AssertReasonAsync(Import, "Blocked", "ApprovalRequired");
         });
 
