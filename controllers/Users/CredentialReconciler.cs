@@ -72,7 +72,7 @@ internal sealed class CredentialReconciler(
 
         async Task<Awaited<CredentialInfo?>> ProvisionFromAsync(KubeObject? secret)
         {
-            var rotation = live.Annotation(MetadataKeys.Rotate);
+            var rotation = live.FindRotationValue();
             var (choice, wait) = await ChooseAsync(user, secret, rotation, access, cancellationToken);
             if (wait is not null)
                 return wait;

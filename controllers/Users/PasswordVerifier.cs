@@ -284,8 +284,7 @@ internal sealed class PasswordVerifier(
     }
 
     private static bool IsRotationRequested(KafkaUser user) =>
-        user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate) is { } request
-        && request != user.Status?.Rotation;
+        user.FindRotationValue() is { } request && request != user.Status?.Rotation;
 
     private static string HashOf(Password password) =>
         Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(password.Reveal())));

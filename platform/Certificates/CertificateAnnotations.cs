@@ -12,8 +12,8 @@ public static class CertificateAnnotations
     /// </summary>
     public const string Generation = MetadataKeys.Prefix + "ca-generation";
 
-    /// <summary>The annotation on a key Secret that records the last rotation request that was handled.</summary>
-    public const string HandledRequest = MetadataKeys.Prefix + "ca-rotated-for";
+    /// <summary>The annotation on a key Secret with the rotation requests that were handled, one per line.</summary>
+    public const string HandledRequests = MetadataKeys.Prefix + "ca-rotated-for";
 
     /// <summary>
     /// On a trust Secret, the time at which a CA was last added. On a Secret with node certificates, the time at which
@@ -35,4 +35,17 @@ public static class CertificateAnnotations
     /// <summary>Formats a time for these annotations.</summary>
     public static string FormatTime(DateTimeOffset time) =>
         time.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
+
+    /// <param name="handled">The value of <see cref="HandledRequests"/>.</param>
+    public static bool IsHandled(string? handled, string request) =>
+        handled is not null && $"\n{handled}\n".Contains($"\n{request}\n", StringComparison.Ordinal);
+
+    /// <summary>Returns the value of <see cref="HandledRequests"/> after a rotation.</summary>
+    /// <param name="request">Null if the rotation was not requested.</param>
+    public static string? AddHandled(string? handled, string? request)
+    {
+        if (request is null || IsHandled(handled, request))
+            return handled;
+        return handled is null ? request : $"{handled}\n{request}";
+    }
 }

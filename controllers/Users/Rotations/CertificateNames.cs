@@ -34,7 +34,7 @@ internal sealed class CertificateNames(
         var hasAccess = live.Status.UserName is not null && NewerCertificates.AllowAccess(inKafka.Acls);
         if (!MayBeRenamed(user, access))
             return false;
-        var request = RotationNames.FitsCertificateSuffix(user) ? live.Annotation(MetadataKeys.Rotate) : null;
+        var request = RotationNames.FitsCertificateSuffix(user) ? live.FindRotationValue() : null;
         if (live.Status.HasCertificate && request is not null && request != live.Status.Rotation)
             return true;
         if (live.Status.HasCertificate && hasAccess)
@@ -188,7 +188,7 @@ internal sealed class CertificateNames(
             return false;
         return stored is null
             ? live.Status.HasCertificate && RotationOperation.FindRequest(live) is not null
-            : live.Annotation(MetadataKeys.Rotate) is { } request && request != stored.Request;
+            : live.FindRotationValue() is { } request && request != stored.Request;
     }
 
     /// <summary>A user that works in this cluster must not lose its name to the history of an earlier one.</summary>

@@ -128,7 +128,7 @@ internal sealed class GracefulRotator(
     {
         var user = ResourceJson.Read<KafkaUser>(live.Json);
         var admin = kafka.For(user.ClusterKey);
-        var request = live.Annotation(MetadataKeys.Rotate);
+        var request = live.FindRotationValue();
         var isRequested = request is not null && request != inSecret?.Request;
         var unknown = await new UnknownCertificates().FindAsync(admin, user, inSecret, cancellationToken);
         if (!isRequested)
@@ -187,7 +187,7 @@ internal sealed class GracefulRotator(
         if (start.Replacement is { } name)
         {
             // Only a new name satisfies a pending request.
-            var request = user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate);
+            var request = user.FindRotationValue();
             var isNewName = name != user.Status?.Credentials?.ActiveUserName;
             stored = new RotationState(name, desired, isNewName ? request : user.Status!.Rotation);
         }

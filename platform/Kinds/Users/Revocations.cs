@@ -26,8 +26,7 @@ internal static class Revocations
         )
             return change;
         var desired = change.Desired?.Value as KafkaUser;
-        var request = desired?.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate)
-            ?? live.Annotation(MetadataKeys.Rotate);
+        var request = live.FindRotationValue(desired?.FindRotationValue());
         var replacesNow =
             desired?.Spec.Authentication is { Rotation: null }
             && user.Status?.Secret is not null

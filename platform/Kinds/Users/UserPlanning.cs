@@ -246,15 +246,12 @@ internal static class UserPlanning
     /// Returns the value of the rotation annotation, from Git or set with kubectl. Returns null if there is none or a
     /// worker has already handled it.
     /// </summary>
-    internal static string? PendingRotationRequest(ResourceDifference difference, KafkaUser user) =>
-        (
-            user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate)
-            ?? difference.Live?.Annotation(MetadataKeys.Rotate)
-        )
-            is { } rotationRequest
-        && rotationRequest != difference.Live?.Status.Rotation
-            ? rotationRequest
-            : null;
+    internal static string? PendingRotationRequest(ResourceDifference difference, KafkaUser user)
+    {
+        var declared = user.FindRotationValue();
+        var request = difference.Live is { } live ? live.FindRotationValue(declared) : declared;
+        return request == difference.Live?.Status.Rotation ? null : request;
+    }
 
     internal static QuotaLimits ToLimits(UserQuotas? quotas) =>
         quotas is null

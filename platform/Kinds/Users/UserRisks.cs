@@ -38,7 +38,7 @@ internal static class UserRisks
 
     /// <returns>Null if the clients can keep their credential. Only a change of its type has a result to approve.</returns>
     public static Hazard? RateLostCredential(KafkaUser previous, KafkaUser user, KafkaUserStatus? status) =>
-        FindLostCredential(previous, user) is { } cause
+        FindLostCredential(previous, user with { Status = status }) is { } cause
             ? new Hazard(RiskClass.AccessLoss, cause)
             {
                 Result = IsIssued(previous, status) ? CredentialRules.FindTypeChange(previous, user) : null,
@@ -120,7 +120,7 @@ internal static class UserRisks
         // A graceful rotation has an effect of its own for the revocation.
         if (authentication.Rotation is not null)
             return null;
-        var request = user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate);
+        var request = user.FindRotationValue();
         var credential = authentication.Type == ListenerAuthenticationType.Mtls ? "certificate" : "password";
         if (request is not null && request != previous.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate))
             return $"a rotation of the {credential} without a grace period";

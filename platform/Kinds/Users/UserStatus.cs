@@ -26,8 +26,17 @@ public static class UserStatus
         string userName,
         CredentialInfo? credential,
         DateTimeOffset now
-    ) =>
-        Of(live, new Health.Ready("UserReady", $"the last accepted change of user {userName} was applied"), now) with
+    )
+    {
+        var status = Of(
+            live,
+            new Health.Ready("UserReady", $"the last accepted change of user {userName} was applied"),
+            now
+        );
+        // A value that the annotation still has must rotate again if a restored Secret lacks it.
+        if (status.Rotation is { } last && last != credential?.Rotation && last != live.Annotation(MetadataKeys.Rotate))
+            status = status with { EarlierRotations = [.. (status.EarlierRotations ?? []).Union([last])] };
+        return status with
         {
             UserName = userName,
             Secret = credential?.Secret,
@@ -40,4 +49,5 @@ public static class UserStatus
                     ? CredentialsStatus.Read(live)
                     : credential?.Names,
         };
+    }
 }

@@ -36,6 +36,45 @@ public sealed class RotationRecordTests
             );
         });
 
+    [Theory]
+    [InlineData("{}")]
+    [InlineData("""{"rotation": {"gracePeriod": "1m"}}""")]
+    public void Revert_to_an_earlier_value_keeps_the_credential(string authentication)
+    {
+        var initial = WrittenWorkloads.Patch(Secured, User, $$"""{"spec": {"authentication": {{authentication}} } }""");
+        RecordedPlatform.Run("credential-rotation", initial, async platform =>
+        {
+            var original = ReadPassword();
+            await PushAsync("first");
+            await PushAsync("second");
+            var rotated = ReadPassword();
+            Assert.NotEqual(original, rotated);
+
+            foreach (var value in new[] { "first", null, "second" })
+            {
+                await PushAsync(value);
+                Assert.Equal(rotated, ReadPassword());
+            }
+
+            Assert.Empty(await platform.Platform.FindProblemsAsync());
+            await PushAsync("third");
+            await platform.ExpectAsync("Succeeded", "Succeeded", "Succeeded");
+            Assert.NotEqual(rotated, ReadPassword());
+
+            async Task PushAsync(string? value)
+            {
+                var patch = $$"""{"metadata": {"annotations": {"gitopskafka.io/rotate": "{{value}}"} } }""";
+                await platform.PushAsync(value is null ? initial : WrittenWorkloads.Patch(initial, User, patch));
+                await platform.Platform.WaitAsync(TimeSpan.FromMinutes(6));
+            }
+
+            string? ReadPassword() =>
+                platform
+                    .Platform.Environment.Kubernetes.Store.Find(new(ResourceType.Secrets, User.Namespace, User.Name))!
+                    .Object.Text("data", "password");
+        });
+    }
+
     [Fact]
     public void Rotation_has_its_result_as_soon_as_the_user_has_it() =>
         RecordedPlatform.Run("credential-rotation", Secured, async platform =>

@@ -84,14 +84,14 @@ public sealed class OperationsCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Cancellation_of_a_rotation_does_not_advise_the_revert_that_would_repeat_it()
+    public async Task Cancellation_of_a_rotation_says_that_it_completes()
     {
         var key = await AddAsync(OperationPhase.Running, "ca-rotation", "KafkaCluster/streaming/main");
 
         var result = await RunAsync($"operations cancel {key.Name}");
 
         Assert.Equal(1, result.Code);
-        Assert.Contains("requests another rotation", result.Output, StringComparison.Ordinal);
+        Assert.Contains("completes once it has started", result.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("revert commit", result.Output + result.Error, StringComparison.Ordinal);
     }
 

@@ -37,6 +37,7 @@ public sealed class PublicInterfaceTests
         "metadata gitopskafka.io/run-heartbeat",
         "metadata gitopskafka.io/stranded",
         "reason DataLossNotAcknowledged",
+        "reason ForgetRequest",
         "reason PasswordExists",
         "reason ResetLedgerUnreadable",
         "reason RestartRequired",

@@ -168,7 +168,11 @@ internal static class AnnotationsPage
         ],
         ["gitopskafka.io/rotated-at", "Secret of a KafkaUser", "The start of that grace period."],
         ["gitopskafka.io/password-revision", "Secret of a KafkaUser", "The revision of its newest password."],
-        ["gitopskafka.io/ca-rotated-for", "Secret with a CA key", "The last rotation request that was handled."],
+        [
+            "gitopskafka.io/ca-rotated-for",
+            "Secret with a CA key",
+            "The rotation requests that were handled, one per line.",
+        ],
         [
             "gitopskafka.io/ca-trusted-since",
             "Secret with certificates",

@@ -892,11 +892,6 @@ internal static class ReasonsPage
             "The API server rejected a pod or a PVC that the worker creates in place of a StatefulSet.",
             "Raise the quota, or correct the pod template.",
         ],
-        [
-            "ForgetRequest",
-            "A handled CA rotation request was removed from the annotation, so the same value can be used again.",
-            "None.",
-        ],
         ["HandOutTrust", "The worker updated only the truststores, because the key of the CA is lost.", "None."],
         ["IssueLeaves", "The worker issued certificates for nodes or for itself.", "None."],
         [

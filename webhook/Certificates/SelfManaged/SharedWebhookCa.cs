@@ -23,7 +23,7 @@ internal sealed record SharedWebhookCa(
     PrivateKeyPem? Key,
     ImmutableArray<WebhookReplicaRecord> Replicas,
     string? RotationRequest,
-    string? HandledRequest
+    string? HandledRequests
 )
 {
     public const string ReplicasFile = "replicas";
@@ -43,7 +43,7 @@ internal sealed record SharedWebhookCa(
                     .OfType<WebhookReplicaRecord>(),
             ],
             secret.Annotation(MetadataKeys.RotateCa),
-            secret.Annotation(CertificateAnnotations.HandledRequest)
+            secret.Annotation(CertificateAnnotations.HandledRequests)
         );
 
     public string TrustedPem => string.Concat(Trusted.Select(certificate => certificate.Pem));
@@ -96,7 +96,7 @@ internal sealed record SharedWebhookCa(
             Replicas = unknownCas.IsEmpty
                 ? Replicas
                 : Replicas.Add(WebhookReplicaRecord.ForUnknownReplicas(now + WebhookCertificateTimes.LeafLifetime)),
-            HandledRequest = RotationRequest,
+            HandledRequests = CertificateAnnotations.AddHandled(HandledRequests, RotationRequest),
         };
     }
 
@@ -114,9 +114,9 @@ internal sealed record SharedWebhookCa(
     {
         var json = key.NewObject();
         json["metadata"]!["resourceVersion"] = Version;
-        json["metadata"]!["annotations"] = HandledRequest is null
+        json["metadata"]!["annotations"] = HandledRequests is null
             ? new JsonObject()
-            : new JsonObject { [CertificateAnnotations.HandledRequest] = HandledRequest };
+            : new JsonObject { [CertificateAnnotations.HandledRequests] = HandledRequests };
         json["data"] = new JsonObject
         {
             [CertificateFile] = Encode(TrustedPem),

@@ -27,7 +27,8 @@ internal static class WebhookCaPlanner
         ca.Issuer(now) is not { } issuer ? "no CA could issue certificates"
         : CertificateTimes.RenewAt(issuer.Certificate) <= now
             ? $"the previous CA expires at {CertificateAnnotations.FormatTime(issuer.Certificate.NotAfter)}"
-        : ca.RotationRequest is { } request && request != ca.HandledRequest ? "a rotation was requested"
+        : ca.RotationRequest is { } request && !CertificateAnnotations.IsHandled(ca.HandledRequests, request)
+            ? "a rotation was requested"
         : ca.UnknownCas(trustedByApiServers, now).IsEmpty ? null
         : "the caBundle contained only unknown CAs";
 

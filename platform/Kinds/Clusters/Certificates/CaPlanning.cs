@@ -30,10 +30,8 @@ internal static class CaPlanning
         var trust = TrustPlanning.DesiredTrust(kind, desired, state, isLoaded, now);
         if (live.Trust is not { } published || !published.SequenceEqual(trust))
             return new CertificateStep.PublishTrust(kind, trust);
-        if (live.Next is not null && CanPromote(kind, desired, live, isLoaded, now))
-            return new CertificateStep.PromoteAuthority(kind);
-        return live.HandledRequest is not null && !desired.Rotations.ContainsKey(kind)
-            ? new CertificateStep.ForgetRequest(kind)
+        return live.Next is not null && CanPromote(kind, desired, live, isLoaded, now)
+            ? new CertificateStep.PromoteAuthority(kind)
             : null;
     }
 
@@ -98,7 +96,7 @@ internal static class CaPlanning
             );
         return
             desired.Rotations.TryGetValue(kind, out var request)
-            && request != live.HandledRequest
+            && !live.HasHandled(request)
             && !desired.DefersRotations
             ? new(kind, null, request, "a rotation was requested")
             : null;
@@ -155,7 +153,7 @@ internal static class CaPlanning
                     + $"{CertificateSecrets.KeyFile}, or remove the annotation that names it to use a generated "
                     + $"{CertificateSecrets.KindName(kind)} CA"
             );
-        if (desired.Rotations.TryGetValue(kind, out var request) && request != live.HandledRequest)
+        if (desired.Rotations.TryGetValue(kind, out var request) && !live.HasHandled(request))
             yield return new(
                 "CERT-011",
                 $"the {CertificateSecrets.KindName(kind)} CA is user-provided, so GitOpsKafka cannot rotate "

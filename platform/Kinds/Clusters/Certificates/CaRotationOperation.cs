@@ -18,8 +18,7 @@ public sealed class CaRotationOperation : OperationType
     public static CaRotationOperation Instance { get; } = new();
 
     public override string WayOut =>
-        $"A rotation completes once it has started. Before that, remove the annotation {RotationRequests.Annotation}; "
-        + "restoring an earlier value requests another rotation.";
+        $"A rotation completes once it has started. Before that, remove the annotation {RotationRequests.Annotation}.";
 
     public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed) =>
         ViewOf(live, observed) is { } view
@@ -94,7 +93,7 @@ public sealed class CaRotationOperation : OperationType
 
         if (
             view.Desired.Rotations.TryGetValue(kind, out var request)
-            && request != ca.HandledRequest
+            && !ca.HasHandled(request)
             && (ca.Next is not null || view.Desired.DefersRotations)
             && !view.Desired.UserProvidedCaSecrets.ContainsKey(kind)
         )

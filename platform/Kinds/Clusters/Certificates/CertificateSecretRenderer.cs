@@ -29,7 +29,6 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
             CertificateStep.NoteLostKey note => RenderNewKeySecret(note.Kind, CaFiles(note.Certificate.Pem, key: null)),
             CertificateStep.PrepareAuthority prepare => RenderPreparedCa(prepare, state.Of(prepare.Kind), now),
             CertificateStep.PromoteAuthority promote => RenderPromotedCa(promote.Kind, state.Of(promote.Kind), now),
-            CertificateStep.ForgetRequest forget => RenderWithoutRequest(forget.Kind, state.Of(forget.Kind)),
             CertificateStep.PublishTrust publish => RenderTrustSecret(publish, state.Of(publish.Kind), now),
             CertificateStep.IssueLeaves issue => RenderLeafSecret(issue.StatefulSet, issue.Leaves, state, now),
             CertificateStep.HandOutTrust trust => RenderLeafSecret(trust.StatefulSet, [], state, now),
@@ -38,12 +37,12 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
         };
 
     private SecretWrite RenderNewKeySecret(CaKind kind, Dictionary<string, string> files) =>
-        RenderKeySecret(kind, "", files, next: null, crossSigned: null, generation: 1, request: null);
+        RenderKeySecret(kind, "", files, next: null, crossSigned: null, generation: 1, handled: null);
 
     private SecretWrite RenderPreparedCa(CertificateStep.PrepareAuthority step, LiveCa live, DateTimeOffset now)
     {
         var next = step.UserProvided ?? CreateCa(step.Kind, live.Generation + 1, live, now);
-        var request = step.Request ?? live.HandledRequest;
+        var handled = CertificateAnnotations.AddHandled(live.HandledRequests, step.Request);
         // If no certificate of an unusable CA is in use, for example because the CA has expired, a phased rotation
         // would protect nothing.
         return live.UsableCa is null && live.OrphanedCertificates.IsEmpty
@@ -54,7 +53,7 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
                 next: null,
                 crossSigned: null,
                 live.Generation + 1,
-                request
+                handled
             )
             : RenderKeySecret(
                 step.Kind,
@@ -63,7 +62,7 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
                 next,
                 live.CrossSigned,
                 live.Generation,
-                request
+                handled
             );
     }
 
@@ -75,18 +74,7 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
             next: null,
             live.UsableCa?.CrossSign(live.Next!, now),
             live.Generation + 1,
-            live.HandledRequest
-        );
-
-    private SecretWrite RenderWithoutRequest(CaKind kind, LiveCa live) =>
-        RenderKeySecret(
-            kind,
-            live.KeyVersion,
-            CaFiles(live),
-            live.Next,
-            live.CrossSigned,
-            live.Generation,
-            request: null
+            live.HandledRequests
         );
 
     /// <summary>
@@ -114,7 +102,7 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
         CertificateAuthority? next,
         Certificate? crossSigned,
         int generation,
-        string? request
+        string? handled
     )
     {
         if (next is not null)
@@ -128,8 +116,8 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
         {
             [CertificateAnnotations.Generation] = generation.ToString(CultureInfo.InvariantCulture),
         };
-        if (request is not null)
-            annotations[CertificateAnnotations.HandledRequest] = request;
+        if (handled is not null)
+            annotations[CertificateAnnotations.HandledRequests] = handled;
         return new SecretWrite(
             BuildSecret(CertificateSecrets.KeySecretName(desired.Cluster, kind), null, version, annotations, files),
             IsNew: version.Length == 0

@@ -58,14 +58,6 @@ public abstract record CertificateStep
         public override string Describe() => $"switch to the new {CaName(Kind)} for issuing certificates";
     }
 
-    /// <summary>
-    /// Clears the record of a rotation request that was removed, so that the same request can be made again.
-    /// </summary>
-    public sealed record ForgetRequest(CaKind Kind) : CertificateStep
-    {
-        public override string Describe() => $"clear the handled rotation request of the {CaName(Kind)}";
-    }
-
     /// <summary>Publishes the trusted CAs.</summary>
     public sealed record PublishTrust(CaKind Kind, ImmutableArray<Certificate> Certificates) : CertificateStep
     {

@@ -43,7 +43,9 @@ public sealed record LiveCa
 
     public int Generation { get; private init; }
 
-    public string? HandledRequest { get; private init; }
+    public string? HandledRequests { get; private init; }
+
+    public bool HasHandled(string request) => CertificateAnnotations.IsHandled(HandledRequests, request);
 
     /// <summary>The resource version of the key Secret, or empty if the Secret does not exist.</summary>
     public string KeyVersion { get; private init; } = "";
@@ -106,7 +108,7 @@ public sealed record LiveCa
             Generation = int.TryParse(keySecret?.Annotation(CertificateAnnotations.Generation), out var generation)
                 ? generation
                 : 1,
-            HandledRequest = keySecret?.Annotation(CertificateAnnotations.HandledRequest),
+            HandledRequests = keySecret?.Annotation(CertificateAnnotations.HandledRequests),
             KeyVersion = keySecret?.ResourceVersion ?? "",
             TrustVersion = trustSecret?.ResourceVersion ?? "",
         };

@@ -5,8 +5,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 
 /// <summary>
 /// Parses the annotation that requests a CA rotation: <c>cluster</c>, <c>clients</c> or both, separated by a comma.
-/// Each value triggers one rotation. To rotate again, remove the value temporarily or add a suffix, such as
-/// <c>cluster:2027-01</c>.
+/// Each value triggers one rotation. To rotate again, add a suffix, such as <c>cluster:2027-01</c>.
 /// </summary>
 public static class RotationRequests
 {

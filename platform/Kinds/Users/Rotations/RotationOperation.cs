@@ -17,14 +17,13 @@ public sealed class RotationOperation : OperationType
     public static RotationOperation Instance { get; } = new();
 
     public override string WayOut =>
-        $"A rotation completes once it has started. Before that, remove the annotation {MetadataKeys.Rotate}; "
-        + "restoring an earlier value requests another rotation.";
+        $"A rotation completes once it has started. Before that, remove the annotation {MetadataKeys.Rotate}.";
 
     /// <summary>Returns the request that the user's credential does not satisfy. A first credential is no rotation.</summary>
     public static string? FindRequest(KubeObject live) =>
         live.Status is { Secret: not null, UserName: not null }
         && live.At("spec", "authentication") is not null
-        && live.Annotation(MetadataKeys.Rotate) is { } request
+        && live.FindRotationValue() is { } request
         && request != live.Status.Rotation
             ? request
             : null;

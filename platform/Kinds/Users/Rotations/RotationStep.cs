@@ -39,7 +39,7 @@ public sealed record RotationStep(RotationState State, string? NextName, Passwor
         DateTimeOffset now
     )
     {
-        var request = user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate);
+        var request = user.FindRotationValue();
         var provided = user.Spec.Authentication!.Password is null
             ? null
             : (resolved as UserCredential.WithPassword)?.Password;
@@ -69,7 +69,7 @@ public sealed record RotationStep(RotationState State, string? NextName, Passwor
     /// <summary>Returns the state in which the Secret has the next credential and the grace period starts.</summary>
     public RotationState Complete(UserCredential next, DateTimeOffset now)
     {
-        var request = Access.User.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate);
+        var request = Access.User.FindRotationValue();
         // The Secret and the status store whole seconds. Rounding up never shortens a grace period.
         var start = DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds() + 1);
         return new RotationState(NextName!, next, request ?? State.Request)

@@ -128,7 +128,7 @@ public sealed class RotationTests
     }
 
     [Fact]
-    public void Annotation_value_triggers_one_rotation_and_can_be_reused_after_its_removal()
+    public void Annotation_value_triggers_one_rotation_even_if_a_revert_brings_it_back()
     {
         _harness.ApplyAllSteps();
         RequestRotation("cluster");
@@ -138,11 +138,13 @@ public sealed class RotationTests
         RequestRotation("cluster:2027-01");
         Assert.Equal([.. Phases], _harness.ApplyAllSteps());
 
-        RequestRotation(null);
-        Assert.Equal(["ForgetRequest"], _harness.ApplyAllSteps());
-        RequestRotation("cluster:2027-01");
-        Assert.Equal([.. Phases], _harness.ApplyAllSteps());
-        Assert.Equal("CN=orders cluster CA v4", _harness.State.Cluster.UsableCa!.Certificate.Subject);
+        foreach (var value in new[] { "cluster", null, "cluster:2027-01" })
+        {
+            RequestRotation(value);
+            Assert.Equal([], _harness.ApplyAllSteps());
+        }
+
+        Assert.Equal("CN=orders cluster CA v3", _harness.State.Cluster.UsableCa!.Certificate.Subject);
     }
 
     [Fact]

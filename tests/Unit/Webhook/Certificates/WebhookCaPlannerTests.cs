@@ -42,7 +42,7 @@ public sealed class WebhookCaPlannerTests
             WebhookCaPlanner.Next(
                 state with
                 {
-                    Ca = state.Ca with { RotationRequest = "again", HandledRequest = "once" },
+                    Ca = state.Ca with { RotationRequest = "again", HandledRequests = "once" },
                 },
                 Now
             )
@@ -51,7 +51,7 @@ public sealed class WebhookCaPlannerTests
             WebhookCaPlanner.Next(
                 state with
                 {
-                    Ca = state.Ca with { RotationRequest = "again", HandledRequest = "again" },
+                    Ca = state.Ca with { RotationRequest = "again", HandledRequests = "again" },
                 },
                 Now
             )
@@ -156,7 +156,7 @@ public sealed class WebhookCaPlannerTests
             }
         ).Ca with
         {
-            HandledRequest = "once",
+            HandledRequests = "once",
         };
 
         var read = SharedWebhookCa.FromSecret(written.ToSecret(FakeWebhookConfigurationApi.Secret));
@@ -165,7 +165,7 @@ public sealed class WebhookCaPlannerTests
         Assert.Equal<WebhookReplicaRecord>(written.Replicas, read.Replicas);
         Assert.Equal(
             (written.Version, "once", NewCa.Key.Reveal()),
-            (read.Version, read.HandledRequest, read.Key!.Reveal())
+            (read.Version, read.HandledRequests, read.Key!.Reveal())
         );
     }
 
