@@ -20,9 +20,6 @@ internal abstract class ServerObjectController<T>(ResourceApplier resources, Cac
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
         status.WriteAsync(run.Resource, live => StatusOf(live, health, status.Now), cancellationToken);
 
-    /// <summary>Skips a resource that cannot be deserialized, because its previous status is then unknown.</summary>
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
-        MissingParent.HealthOf(live, observed) is { } health && ResourceJson.TryRead<T>(live.Json) is not null
-            ? StatusOf(live, health, now)
-            : null;
+        MissingParent.HealthOf<T>(live, observed) is { } health ? StatusOf(live, health, now) : null;
 }

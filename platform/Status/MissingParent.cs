@@ -28,6 +28,11 @@ public static class MissingParent
             : null;
     }
 
+    /// <summary>Also returns null if the resource cannot be deserialized, because its previous status is then unknown.</summary>
+    public static Health? HealthOf<T>(KubeObject live, ObservedState observed)
+        where T : Resource =>
+        HealthOf(live, observed) is { } health && ResourceJson.TryRead<T>(live.Json) is not null ? health : null;
+
     /// <summary>
     /// Returns the health of a resource that waits for its parent. The resource needs no change, and continues when the
     /// parent exists.
