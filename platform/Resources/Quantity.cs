@@ -1,7 +1,8 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.RegularExpressions;
+using k8s.Models;
 
 namespace GitOpsKafka.Platform.Resources;
 
@@ -11,28 +12,8 @@ namespace GitOpsKafka.Platform.Resources;
 /// https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/.
 /// </summary>
 [JsonConverter(typeof(Converter))]
-public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
+public sealed partial record Quantity : IComparable<Quantity>
 {
-    private static readonly Dictionary<string, decimal> Suffixes = new(StringComparer.Ordinal)
-    {
-        ["n"] = 1e-9m,
-        ["u"] = 1e-6m,
-        ["m"] = 1e-3m,
-        [""] = 1,
-        ["k"] = 1e3m,
-        ["M"] = 1e6m,
-        ["G"] = 1e9m,
-        ["T"] = 1e12m,
-        ["P"] = 1e15m,
-        ["E"] = 1e18m,
-        ["Ki"] = 1L << 10,
-        ["Mi"] = 1L << 20,
-        ["Gi"] = 1L << 30,
-        ["Ti"] = 1L << 40,
-        ["Pi"] = 1L << 50,
-        ["Ei"] = 1L << 60,
-    };
-
     private readonly string _text;
 
     private Quantity(decimal value, string text) => (Value, _text) = (value, text);
@@ -45,25 +26,11 @@ public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
     public static bool TryParse(string? text, [NotNullWhen(true)] out Quantity? quantity)
     {
         quantity = null;
-        if (string.IsNullOrEmpty(text) || text.Length > 64)
-            return false;
-        var digits =
-            text.AsSpan().IndexOfAnyExceptInRange('0', '9') is var end && end < 0 ? text.Length : NumberLength(text);
-        var suffix = text[digits..];
-        var scale = Suffixes.TryGetValue(suffix, out var suffixFactor) ? suffixFactor : ParseExponent(suffix);
-        if (
-            scale is not { } factor
-            || !decimal.TryParse(
-                text.AsSpan(0, digits),
-                NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint,
-                CultureInfo.InvariantCulture,
-                out var number
-            )
-        )
+        if (text is null || text.Length > 64 || !Syntax().IsMatch(text))
             return false;
         try
         {
-            quantity = new Quantity(number * factor, text);
+            quantity = new Quantity(new ResourceQuantity(text).ToDecimal(), text);
             return true;
         }
         catch (OverflowException)
@@ -81,18 +48,11 @@ public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
 
     public bool Equals(Quantity? other) => other is not null && Value == other.Value;
 
-    public override bool Equals(object? obj) => Equals(obj as Quantity);
-
     public override int GetHashCode() => Value.GetHashCode();
 
     public int CompareTo(Quantity? other) => other is null ? 1 : Value.CompareTo(other.Value);
 
     public override string ToString() => _text;
-
-    public static bool operator ==(Quantity? left, Quantity? right) =>
-        left is null ? right is null : left.Equals(right);
-
-    public static bool operator !=(Quantity? left, Quantity? right) => !(left == right);
 
     public static bool operator <(Quantity left, Quantity right) => left.CompareTo(right) < 0;
 
@@ -102,21 +62,12 @@ public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
 
     public static bool operator >=(Quantity left, Quantity right) => left.CompareTo(right) >= 0;
 
-    private static int NumberLength(string text)
-    {
-        var length = text[0] is '+' or '-' ? 1 : 0;
-        while (length < text.Length && (char.IsAsciiDigit(text[length]) || text[length] == '.'))
-            length++;
-        return length;
-    }
-
-    private static decimal? ParseExponent(string suffix) =>
-        suffix.Length > 1
-        && suffix[0] is 'e' or 'E'
-        && int.TryParse(suffix.AsSpan(1), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var power)
-        && Math.Abs(power) <= 24
-            ? (decimal)Math.Pow(10, power)
-            : null;
+    /// <summary>
+    /// <see cref="ResourceQuantity"/> alone would accept <c>1 Gi</c> and <c>1,000</c>, which Kubernetes rejects, and
+    /// compute for seconds on <c>1e9999999</c>. The exponent is therefore at most 24.
+    /// </summary>
+    [GeneratedRegex(@"\A[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?0*(1?[0-9]|2[0-4]))?\z")]
+    private static partial Regex Syntax();
 
     internal sealed class Converter : JsonConverter<Quantity>
     {

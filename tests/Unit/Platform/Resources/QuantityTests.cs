@@ -8,6 +8,8 @@ public sealed class QuantityTests
     [InlineData("1Gi", "1024Mi")]
     [InlineData("1", "1000m")]
     [InlineData("1e3", "1k")]
+    [InlineData("2e-3", "2m")]
+    [InlineData("1e+06", "1M")]
     [InlineData("0.5", "500m")]
     [InlineData("2.5Gi", "2560Mi")]
     [InlineData("5E", "5000P")]
@@ -20,7 +22,10 @@ public sealed class QuantityTests
     [InlineData("1GiB")]
     [InlineData("1 Gi")]
     [InlineData("0x10")]
+    [InlineData("1,000")]
+    [InlineData("1\n")]
     [InlineData("1e99")]
+    [InlineData("1e9999999")]
     [InlineData("99999999999999999999E")]
     public void Invalid_quantity_is_rejected(string text) => Assert.False(Quantity.TryParse(text, out _));
 

@@ -1,6 +1,6 @@
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Kubernetes.Kinds;
 using GitOpsKafka.Tests.Support.Time;
@@ -129,8 +129,14 @@ public sealed class DefaultingTests
     [InlineData("2000M", "2G")]
     [InlineData("4", "4")]
     [InlineData("0", "0")]
-    public void Quantities_are_normalized_to_canonical_form(string input, string canonical) =>
-        Assert.Equal(canonical, QuantityText.Canonical(Quantity.Parse(input), input));
+    public void Quantities_are_normalized_to_canonical_form(string input, string canonical)
+    {
+        var limits = new JsonObject { ["memory"] = input };
+
+        QuantityText.Canonicalize(limits);
+
+        Assert.Equal(canonical, (string?)limits["memory"]);
+    }
 
     private Task<KubeObject> ApplyAsync(KubeObject desired) =>
         _api.ApplyAsync(desired, new ApplyOptions("gitopskafka"), default);
