@@ -18,15 +18,9 @@ internal static class RunProcess
             || !int.TryParse(identity.AsSpan(HostPrefix.Length), CultureInfo.InvariantCulture, out var id)
         )
             return false;
-        try
-        {
-            using var process = Process.GetProcessById(id);
-            return false;
-        }
-        catch (ArgumentException)
-        {
-            // This is how .NET reports that no process has the ID.
+        if (id <= 0 || !Process.TryGetProcessById(id, out var process))
             return true;
-        }
+        process.Dispose();
+        return false;
     }
 }
