@@ -108,7 +108,7 @@ internal sealed class CertificateNames(
             if (records.Any())
                 throw UserHistories.Reject(
                     $"a revoked certificate has the name {user.UserName} and would get its ACLs; create the user with another "
-                        + $"spec.userName, or rotate the clients CA and then delete {string.Join(" and ", records)}"
+                        + $"spec.userName, or stop trusting the clients CA and then delete {string.Join(" and ", records)}"
                 );
         }
     }
@@ -206,7 +206,7 @@ internal sealed class CertificateNames(
             .SelectMany(record => record.Value.Certificates, (record, name) => (Name: name, record.Key))
             .ToLookup(entry => entry.Name, entry => entry.Key, StringComparer.Ordinal);
 
-    private static bool MayBeRenamed(KafkaUser user, ClientAccess access) =>
+    public static bool MayBeRenamed(KafkaUser user, ClientAccess access) =>
         user.Spec.Authentication?.Type == ListenerAuthenticationType.Mtls
         && !access.SuperUsers.Contains(user.UserName, StringComparer.Ordinal);
 }
