@@ -104,7 +104,10 @@ internal sealed class ConnectorController(
             NeededApproval.ForUpdate(hazards, run.Desired) is { } needed
             && await approvals.CheckAsync(run, needed, cancellationToken) is { } unapproved
         )
+        {
+            await ReportAsync(run, new Health.Stalled(unapproved.Code, unapproved.Explanation), cancellationToken);
             return new StepResult.Failed(unapproved);
+        }
 
         var record = OffsetRequests.FindRecord(connector, observed);
         if (record is not null)

@@ -29,10 +29,7 @@ public sealed class ConnectorRenameTests : ServiceScenario
             await AssertReasonAsync(Import, "Blocked", null);
 
             await CommitConnectorAsync(Renamed, spec);
-            var approval = new JsonObject { [MetadataKeys.Approve] = "delete until 2026-01-31" };
-            var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = approval } };
-            await Platform.Environment.Kubernetes.PatchAsync(ResourceKinds.ObjectOf(Import), patch, "kubectl", default);
-            await Platform.WaitAsync(minutes: 3);
+            await ApproveAsync("delete");
             Assert.Equal([Renamed.Name], Connectors);
         });
 
@@ -56,6 +53,13 @@ public sealed class ConnectorRenameTests : ServiceScenario
                 Platform.Environment.Connects.Group(Legacy).Connectors[Import.Name].Config.Count
             );
             await AssertReasonAsync(Import, "Blocked", "ApprovalRequired");
+
+            await ApproveAsync("group=archive");
+            Assert.Contains(
+                "archive",
+                Platform.Environment.Connects.Group(Legacy).Connectors[Import.Name].Config.Values
+            );
+            await AssertReasonAsync(Import, "Blocked", null);
         });
 
     [Theory]
@@ -115,6 +119,14 @@ public sealed class ConnectorRenameTests : ServiceScenario
 
             Assert.Equal([running], Connectors);
         });
+
+    private async Task ApproveAsync(string result)
+    {
+        var approval = new JsonObject { [MetadataKeys.Approve] = $"{result} until 2026-01-31" };
+        var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = approval } };
+        await Platform.Environment.Kubernetes.PatchAsync(ResourceKinds.ObjectOf(Import), patch, "kubectl", default);
+        await Platform.WaitAsync(minutes: 3);
+    }
 
     private async Task CommitConnectorAsync(
         ResourceKey key,
