@@ -1,6 +1,7 @@
 using System.Net;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Users.Rotations;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Users;
@@ -72,8 +73,7 @@ internal sealed class CredentialReconciler(
 
         async Task<Awaited<CredentialInfo?>> ProvisionFromAsync(KubeObject? secret)
         {
-            var rotation = live.FindRotationValue();
-            var (choice, wait) = await ChooseAsync(user, secret, rotation, access, cancellationToken);
+            var (choice, wait) = await ChooseAsync(user, secret, access, cancellationToken);
             if (wait is not null)
                 return wait;
             var check = inKafka.AreNewerThan(user, choice.Stored)
@@ -98,7 +98,15 @@ internal sealed class CredentialReconciler(
 
             var maySet = !keepsKafkaPassword && (check.MaySet || check.MayRegenerate || choice.Kept is null);
             var isSet = maySet && mayOverwrite && choice.Kept is null && await SetAsync();
-            var result = await WriteSecretAsync(live, user, secret, credential, access, rotation, cancellationToken);
+            var result = await WriteSecretAsync(
+                live,
+                user,
+                secret,
+                credential,
+                access,
+                choice.Rotation,
+                cancellationToken
+            );
             return new(result with { WasSetInKafka = isSet || (maySet && await SetAsync()) });
 
             Task<bool> SetAsync() => SetPasswordAsync(user, credential, inKafka, cancellationToken, defaultIterations);
@@ -179,7 +187,6 @@ internal sealed class CredentialReconciler(
     private async Task<Awaited<Choice>> ChooseAsync(
         KafkaUser user,
         KubeObject? secret,
-        string? requestedRotation,
         ClientAccess access,
         CancellationToken cancellationToken
     )
@@ -189,10 +196,21 @@ internal sealed class CredentialReconciler(
             EnsureOwned(user, secret);
         var previousSecret = await FindCurrentSecretAsync(user, secret, cancellationToken)
             ?? await predecessors.FindSecretAsync(user, cancellationToken);
-        var mustRotate =
-            (requestedRotation is not null && requestedRotation != previousSecret?.Annotation(MetadataKeys.Rotate))
-            || RotationSecrets.HasCertificateOfAnotherName(user, previousSecret);
         var stored = UserCredential.Read(previousSecret, authentication.Type);
+        var handled = previousSecret?.Annotation(MetadataKeys.Rotate);
+        var request = user.FindRotationValue();
+        var isRequested =
+            request is not null
+            && request != handled
+            && !await predecessors.HaveHandledAsync(user, request, cancellationToken);
+        // A lost or inherited certificate has the same name, so the next change must rotate to another one.
+        var isDeferred =
+            isRequested
+            && CertificateNames.MayBeRenamed(user, access)
+            && RotationNames.FitsCertificateSuffix(user)
+            && (stored is not null || (previousSecret is null && user.Status?.UserName is not null));
+        var mustRotate =
+            (isRequested && !isDeferred) || RotationSecrets.HasCertificateOfAnotherName(user, previousSecret);
         var (credential, wait) = await ResolveCredentialAsync(
             user,
             mustRotate ? null : stored,
@@ -203,7 +221,7 @@ internal sealed class CredentialReconciler(
             return wait;
         var state = stored is null ? null : new RotationState(user.UserName, stored, Request: null);
         var password = UserCredential.Read(previousSecret, ListenerAuthenticationType.ScramSha512);
-        return new(new Choice(credential, state, password));
+        return new(new Choice(credential, state, password, isDeferred ? handled : request));
     }
 
     /// <summary>
@@ -386,7 +404,13 @@ internal sealed class CredentialReconciler(
 
     /// <param name="Stored">The state of the Secret; null if it has no credential of the user's type.</param>
     /// <param name="StoredPassword">The password in the Secret, even if the user's type has changed; or null.</param>
-    private sealed record Choice(UserCredential Desired, RotationState? Stored, UserCredential? StoredPassword)
+    /// <param name="Rotation">The value of <see cref="MetadataKeys.Rotate"/> that the credential satisfies, or null.</param>
+    private sealed record Choice(
+        UserCredential Desired,
+        RotationState? Stored,
+        UserCredential? StoredPassword,
+        string? Rotation
+    )
     {
         /// <summary>The state of the Secret if the user keeps its password; otherwise null.</summary>
         public RotationState? Kept =>

@@ -29,6 +29,13 @@ internal sealed class PredecessorSecrets(IKubernetesApi kubernetes, IdentityGuar
         return null;
     }
 
+    /// <summary>Returns whether a new resource inherits a value that its predecessor has rotated for earlier.</summary>
+    public async Task<bool> HaveHandledAsync(KafkaUser user, string request, CancellationToken cancellationToken) =>
+        user.Status?.Secret is null
+        && UserHandover
+            .FindPredecessors(user, await identities.ObserveAsync(user, cancellationToken))
+            .Any(other => other.Status?.EarlierRotations?.Contains(request) == true);
+
     /// <summary>
     /// Prepares for another manifest after a rename of the Secret was interrupted. Only the live spec has the new name.
     /// </summary>
