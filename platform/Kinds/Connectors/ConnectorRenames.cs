@@ -40,10 +40,8 @@ internal static class ConnectorRenames
     public static string? ExplainRemoval(KafkaConnector old, Revision revision, ObservedState observed)
     {
         var renamed = revision
-            .Resources.Values.Where(desired =>
-                desired.Value is KafkaConnector && observed.Find(desired.Manifest.Key) is null
-            )
-            .Select(desired => (KafkaConnector)desired.Value)
+            .Resources.Values.Select(desired => desired.Value)
+            .OfType<KafkaConnector>()
             .Where(created => IsRename(old, created, observed))
             .MinBy(created => ChangedKeys(old, created).Count());
         return renamed is null || HasSuccessor(old, revision)
@@ -51,15 +49,15 @@ internal static class ConnectorRenames
             : $"{renamed.Key} replaces connector {old.ConnectorName} without its offsets, so it may repeat or skip records";
     }
 
-    /// <summary>Blocks the creation of a renamed connector until the removal of the old one is approved.</summary>
+    /// <summary>Blocks the start of a renamed connector until the removal of the old one is approved.</summary>
     public static Change AwaitRemoval(Change change, IReadOnlyList<Change> deletions, ObservedState observed)
     {
         if (
             change
             is not {
-                Operation: ChangeOperation.Create,
+                Operation: ChangeOperation.Create or ChangeOperation.Update,
                 Blocked: null,
-                Desired: { IsUnmanaged: false, Value: KafkaConnector created }
+                Desired: { IsUnmanaged: false, Value: KafkaConnector { Spec.State: ConnectorState.Running } created }
             }
         )
             return change;
@@ -95,8 +93,14 @@ internal static class ConnectorRenames
             created.IsSink(new LiveRelatedResources(observed))
             && (GroupOf(old) == GroupOf(created) || ReadOtherTopics(old, created))
         )
-        && observed.Connectors.GetValueOrDefault(created.ConnectKey)?.ContainsKey(created.ConnectorName) != true
+        && IsYetToRun(created, observed)
         && !ServerPolicy.Of(created.ConnectKey, observed).IsReadOnly;
+
+    /// <summary>An earlier commit may have declared the replacement as stopped or paused.</summary>
+    private static bool IsYetToRun(KafkaConnector connector, ObservedState observed) =>
+        observed.Find(connector.Key) is { } live
+            ? LiveRelatedResources.Read(live) is KafkaConnector { Spec.State: not ConnectorState.Running }
+            : observed.Connectors.GetValueOrDefault(connector.ConnectKey)?.ContainsKey(connector.ConnectorName) != true;
 
     /// <summary>Another team may add a connector of the same class elsewhere, which must not wait.</summary>
     private static bool AreRelated(KafkaConnector old, KafkaConnector created) =>

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Simulation.ExternalServices;
@@ -15,7 +16,6 @@ public sealed class ConnectorRenameTests : ServiceScenario
     [Theory]
     [InlineData("config: {table: orders}")]
     [InlineData("config: {table: orders, batch.size: 500}")]
-    [InlineData("config: {table: orders}, state: stopped")]
     public void Rename_waits_for_the_approval_and_a_revert_cancels_it(string spec) =>
         Platform.Run(async () =>
         {
@@ -31,6 +31,39 @@ public sealed class ConnectorRenameTests : ServiceScenario
             await CommitConnectorAsync(Renamed, spec);
             await ApproveAsync("delete");
             Assert.Equal([Renamed.Name], Connectors);
+        });
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Stopped_replacement_starts_only_after_the_approval(bool isDeclaredEarlier) =>
+        Platform.Run(async () =>
+        {
+            const string Stopped = "config: {table: orders}, state: stopped";
+            await CommitConnectorAsync(Import);
+            if (isDeclaredEarlier)
+            {
+                await CommitAsync(
+                    Service(Legacy, "allowDeletion: true"),
+                    Connector(Import),
+                    Connector(Renamed, Stopped)
+                );
+                await Platform.WaitAsync(minutes: 3);
+            }
+            else
+            {
+                await CommitConnectorAsync(Renamed, Stopped);
+            }
+
+            await CommitConnectorAsync(Renamed);
+
+            var connect = Platform.Environment.Connects.Group(Legacy);
+            Assert.Equal([Import.Name, Renamed.Name], Connectors.Order());
+            Assert.Equal(ConnectorState.Stopped, connect.Connectors[Renamed.Name].TargetState);
+
+            await ApproveAsync("delete");
+            Assert.Equal([Renamed.Name], Connectors);
+            Assert.Equal(ConnectorState.Running, connect.Connectors[Renamed.Name].TargetState);
         });
 
     [Fact]
@@ -134,10 +167,10 @@ public sealed class ConnectorRenameTests : ServiceScenario
         string type = "Source"
     )
     {
-        await CommitAsync(
-            Service(Legacy, "allowDeletion: true"),
-            Manifest(key, $"connectRef: {{kind: {Legacy.Kind}, name: legacy}}, class: com.example.{type}, {spec}")
-        );
+        await CommitAsync(Service(Legacy, "allowDeletion: true"), Connector(key, spec, type));
         await Platform.WaitAsync(minutes: 3);
     }
+
+    private static string Connector(ResourceKey key, string spec = "config: {table: orders}", string type = "Source") =>
+        Manifest(key, $"connectRef: {{kind: {Legacy.Kind}, name: legacy}}, class: com.example.{type}, {spec}");
 }
