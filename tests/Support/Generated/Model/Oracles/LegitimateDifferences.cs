@@ -158,17 +158,13 @@ internal static partial class LegitimateDifferences
                     && step.Active[key].Text("metadata", "annotations", "gitopskafka.io/rebalance") is null
                 ),
         },
-        new(
-            "KafkaOperation",
-            "",
-            "A new connector skips its offset request, while an observed or blocked one keeps it."
-        )
+        new("KafkaOperation", "", "A new connector skips its offset request, while one that is only observed keeps it.")
         {
             When = (difference, step) =>
                 difference.Right is null
                 && ObjectName.Parse(difference.Name).Name.StartsWith("connector-offsets-", StringComparison.Ordinal)
                 && ResourceKey.Parse(difference.OnlyLeft.Text("spec", "resource")!) is var connector
-                && (step.Active.IsOnlyObserved(connector) || step.IsReported(connector)),
+                && step.Active.IsOnlyObserved(connector),
         },
         new("KafkaOperation", "", "A record is deleted with its namespace.")
         {
