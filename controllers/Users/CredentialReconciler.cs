@@ -199,10 +199,7 @@ internal sealed class CredentialReconciler(
         var stored = UserCredential.Read(previousSecret, authentication.Type);
         var handled = previousSecret?.Annotation(MetadataKeys.Rotate);
         var request = user.FindRotationValue();
-        var isRequested =
-            request is not null
-            && request != handled
-            && !await predecessors.HaveHandledAsync(user, request, cancellationToken);
+        var isRequested = request is not null && request != handled;
         // A lost or inherited certificate has the same name, so the next change must rotate to another one.
         var isDeferred =
             isRequested

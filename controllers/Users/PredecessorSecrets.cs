@@ -29,12 +29,13 @@ internal sealed class PredecessorSecrets(IKubernetesApi kubernetes, IdentityGuar
         return null;
     }
 
-    /// <summary>Returns whether a new resource inherits a value that its predecessor has rotated for earlier.</summary>
-    public async Task<bool> HaveHandledAsync(KafkaUser user, string request, CancellationToken cancellationToken) =>
-        user.Status?.Secret is null
-        && UserHandover
-            .FindPredecessors(user, await identities.ObserveAsync(user, cancellationToken))
-            .Any(other => other.Status?.EarlierRotations?.Contains(request) == true);
+    /// <summary>Returns the <see cref="KafkaUserStatus.EarlierRotations"/> of the other resources for the same user.</summary>
+    public async Task<List<string>> FindEarlierRotationsAsync(KafkaUser user, CancellationToken cancellationToken) =>
+        [
+            .. UserHandover
+                .FindPredecessors(user, await identities.ObserveAsync(user, cancellationToken))
+                .SelectMany(other => other.Status?.EarlierRotations ?? []),
+        ];
 
     /// <summary>
     /// Prepares for another manifest after a rename of the Secret was interrupted. Only the live spec has the new name.

@@ -154,6 +154,7 @@ internal sealed class UserController(
             return unapproved;
         }
 
+        await InheritRotationsAsync(run, user, cancellationToken);
         var live = run.Resource.Live!;
         run.IsFirst |= live.Status.UserName is null;
         var rotatesGracefully = policy.HasManagedSecurity && await BeginAsync(run, observed, access, cancellationToken);
@@ -225,6 +226,22 @@ internal sealed class UserController(
                 cancellationToken
             );
         return run.Complete(observed);
+    }
+
+    /// <summary>A renamed resource must not rotate for a value that its predecessor has already handled.</summary>
+    private async Task InheritRotationsAsync(UserRun run, KafkaUser user, CancellationToken cancellationToken)
+    {
+        if (run.Resource.Live!.Status.UserName is not null || run.Resource.Live.FindRotationValue() is null)
+            return;
+        var earlier = await predecessors.FindEarlierRotationsAsync(user, cancellationToken);
+        if (earlier.Count == 0)
+            return;
+        var health = new Health.Progressing("Progressing", $"inheriting the credential of user {user.UserName}");
+        await Status.WriteAsync(
+            run.Resource,
+            live => UserStatus.Of(live, health, Status.Now) with { EarlierRotations = earlier },
+            cancellationToken
+        );
     }
 
     /// <inheritdoc cref="SecurityPhases.AwaitsOpenAcls"/>

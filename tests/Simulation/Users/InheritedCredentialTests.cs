@@ -56,6 +56,8 @@ public sealed class InheritedCredentialTests
 
             Assert.True(platform.Find(Export)!.IsConditionTrue("Ready"));
             Assert.True(platform.Kafka.Accepts("export", password));
+            Assert.Null(platform.Find(Export)!.At("status", "rotation"));
+            Assert.Empty(await platform.Platform.FindProblemsAsync());
         });
 
     private static void AssertRevoked(Approvals.GuardedPlatform platform, ResourceKey user)
