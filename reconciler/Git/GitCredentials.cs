@@ -1,5 +1,6 @@
 using System.Net.Http.Headers;
 using System.Text;
+using System.Text.RegularExpressions;
 using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Ports;
 
@@ -9,7 +10,7 @@ namespace GitOpsKafka.Reconciler.Git;
 /// The user name and the password or token for HTTPS. They are read again for every poll, so a rotated secret takes
 /// effect immediately. Immutable.
 /// </summary>
-internal sealed class GitCredentials
+internal sealed partial class GitCredentials
 {
     private const int MaxFileBytes = 64 << 10;
 
@@ -23,6 +24,9 @@ internal sealed class GitCredentials
     /// <param name="url">The repository, which determines the user name when none is configured.</param>
     public AuthenticationHeaderValue ToHeader(GitUrl url)
     {
+        if (IsDataCenterToken(url))
+            return new AuthenticationHeaderValue("Bearer", _password);
+
         // GitHub, GitLab and Gitea accept any user name with a token.
         var login = $"{_username ?? FindBitbucketUser(url) ?? url.HttpsUser ?? "git"}:{_password}";
         return new AuthenticationHeaderValue("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes(login)));
@@ -72,6 +76,26 @@ internal sealed class GitCredentials
         var isAccessToken = _password.StartsWith("ATCTT", StringComparison.Ordinal);
         return isAccessToken || url.HttpsUser is null ? "x-token-auth" : null;
     }
+
+    /// <summary>
+    /// Bitbucket Data Center accepts each of its tokens as a bearer token, and those of projects and repositories only
+    /// as one. An older token has no prefix, so it counts only with a clone URL of that server and without a user name.
+    /// Source: https://confluence.atlassian.com/bitbucketserver/personal-access-tokens-939515499.html.
+    /// </summary>
+    private bool IsDataCenterToken(GitUrl url) =>
+        DataCenterToken().IsMatch(_password)
+        || (
+            (_username ?? url.HttpsUser) is null
+            && url.Text.Contains("/scm/", StringComparison.Ordinal)
+            && OlderDataCenterToken().IsMatch(_password)
+        );
+
+    // A bearer token is not encoded, so it must consist of the characters that a header may contain.
+    [GeneratedRegex(@"^BBDC-[!-~]+\z")]
+    private static partial Regex DataCenterToken();
+
+    [GeneratedRegex(@"^[A-Za-z0-9+/]{44}\z")]
+    private static partial Regex OlderDataCenterToken();
 
     private static DesiredSourceException InvalidCredentials(string path, string problem, Exception? inner) =>
         new(

@@ -6,6 +6,29 @@ namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 
 public sealed class GitCredentialsTests
 {
+    private const string OlderToken = "MDAwMDAwMDAwMDAwOmV4YW1wbGUtZXhhbXBsZS1leGFt";
+
+    [Theory]
+    [InlineData("git.example.com/scm", null, "BBDC-example", "Bearer")]
+    [InlineData("ada@git.example.com/bitbucket/scm", "grace", "BBDC-example", "Bearer")]
+    [InlineData("git.example.com/scm", null, OlderToken, "Bearer")]
+    [InlineData("git.example.com/scm", "grace", OlderToken, "Basic")]
+    [InlineData("ada@git.example.com/scm", null, OlderToken, "Basic")]
+    [InlineData("git.example.com", null, OlderToken, "Basic")]
+    [InlineData("gitlab.example.com/scm", null, "glpat-example", "Basic")]
+    [InlineData("git.example.com/scm", null, "BBDC-two\nlines", "Basic")]
+    public void Token_of_Bitbucket_Data_Center_is_a_bearer_token(
+        string start,
+        string? user,
+        string token,
+        string scheme
+    )
+    {
+        var url = GitUrl.Parse($"https://{start}/contoso/platform.git");
+
+        Assert.Equal(scheme, new GitCredentials(user, token).ToHeader(url).Scheme);
+    }
+
     [Theory]
     [InlineData("bitbucket.org", null, "ATCTT-example", "x-token-auth")]
     [InlineData("ada@bitbucket.org", null, "ATCTT-example", "x-token-auth")]

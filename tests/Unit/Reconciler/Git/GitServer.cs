@@ -12,7 +12,7 @@ namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 
 /// <summary>
 /// Serves repositories with Git's HTTP backend (https://git-scm.com/docs/git-http-backend) behind Kestrel, with
-/// optional TLS and basic authentication.
+/// optional TLS and authentication.
 /// </summary>
 internal sealed class GitServer : IDisposable
 {
@@ -25,6 +25,12 @@ internal sealed class GitServer : IDisposable
 
     /// <summary>The number of requests received.</summary>
     public int RequestCount { get; private set; }
+
+    /// <summary>The only credential that the server accepts, as Bitbucket Data Center does with a project's token.</summary>
+    public string? BearerToken { get; set; }
+
+    /// <summary>The location to which the server redirects the repository <c>moved.git</c>.</summary>
+    public string MovedTo { get; set; } = "https://git.example.com/new.git";
 
     /// <summary>Handles fetch requests instead of Git. Git still serves the ref advertisement.</summary>
     public Func<HttpContext, Task>? OnFetch { get; set; }
@@ -67,15 +73,14 @@ internal sealed class GitServer : IDisposable
         RequestCount++;
         if (context.Request.Path.StartsWithSegments("/moved.git", StringComparison.Ordinal))
         {
-            context.Response.Redirect("https://git.example.com/new.git/info/refs?service=git-upload-pack");
+            context.Response.Redirect($"{MovedTo}/info/refs?service=git-upload-pack");
             return;
         }
 
-        if (
-            _login is not null
-            && context.Request.Headers.Authorization
-                != "Basic " + Convert.ToBase64String(Encoding.UTF8.GetBytes(_login))
-        )
+        var required = _login is null ? null : "Basic " + Convert.ToBase64String(Encoding.UTF8.GetBytes(_login));
+        if (BearerToken is not null)
+            required = $"Bearer {BearerToken}";
+        if (required is not null && context.Request.Headers.Authorization != required)
         {
             context.Response.StatusCode = 401;
             context.Response.Headers.WWWAuthenticate = "Basic realm=\"git\"";

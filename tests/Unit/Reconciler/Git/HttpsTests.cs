@@ -228,6 +228,41 @@ public sealed class HttpsTests : IDisposable
     }
 
     [Fact]
+    public async Task Bearer_token_reaches_only_its_server_and_no_log()
+    {
+        using var server = await GitServer.StartAsync(_folder.Path, _ca.Issue("localhost"));
+        using var other = await GitServer.StartAsync(_folder.Path, _ca.Issue("localhost"));
+        server.BearerToken = "BBDC-s3cret+/";
+        server.MovedTo = other.Url("platform.git");
+        using var accepted = CreateFixture("platform.git", "BBDC-s3cret+/");
+        using var moved = CreateFixture("moved.git", "BBDC-s3cret+/");
+        using var revoked = CreateFixture("platform.git", "BBDC-s3cretRevoked");
+
+        await accepted.ReadAsync();
+        var redirect = await moved.AssertReadFailsAsync();
+        var rejection = await revoked.AssertReadFailsAsync();
+
+        Assert.Equal(["orders.yaml=orders"], accepted.Files);
+        Assert.Equal(("RepositoryMoved", 0), (redirect.Reason, other.RequestCount));
+        Assert.Equal("AuthenticationFailed", rejection.Reason);
+        string[] output =
+        [
+            $"{redirect}",
+            $"{rejection}",
+            .. accepted.Log.Lines,
+            .. moved.Log.Lines,
+            .. revoked.Log.Lines,
+        ];
+        Assert.DoesNotContain(output, line => line.Contains("s3cret", StringComparison.Ordinal));
+
+        GitSourceFixture CreateFixture(string repository, string token) => new(server.Url(repository), options =>
+            {
+                options.CaFile = CaFile;
+                options.TokenFile = _folder.File($"token-{token.Length}", token);
+            });
+    }
+
+    [Fact]
     public async Task Rotated_token_is_used_on_the_next_poll()
     {
         using var server = await GitServer.StartAsync(_folder.Path, _ca.Issue("localhost"), "git:new");
