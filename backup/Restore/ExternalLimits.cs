@@ -23,7 +23,7 @@ internal static class ExternalLimits
 
     /// <summary>Returns the plan without the groups, ACLs and quotas that the restore must leave alone.</summary>
     /// <param name="target">Null for a cluster without limits.</param>
-    /// <exception cref="BackupException">A topic is not owned, or the ACLs could lock clients out.</exception>
+    /// <exception cref="BackupException">A topic is not owned, or the ACLs cannot be created safely.</exception>
     public static RestorePlan Apply(RestorePlan plan, ExternalTarget? target)
     {
         if (target is null)
@@ -40,6 +40,14 @@ internal static class ExternalLimits
         }
 
         var acls = plan.Acls.Where(acl => MayCreate(acl, target)).ToList();
+        if (acls.Count > 0 && target.AclManager is { } manager)
+        {
+            throw RestoreErrors.Invalid(
+                $"The ACLs cannot be restored, because {manager} manages the ACLs of {target.Resource} with its own "
+                    + "API. Create them there, and omit acls."
+            );
+        }
+
         if (acls.Count > 0 && target.ChecksLockout)
         {
             throw RestoreErrors.Invalid(

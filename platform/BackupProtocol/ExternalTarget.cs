@@ -36,6 +36,9 @@ public sealed record ExternalTarget
     /// <summary>Whether the first ACL on a resource may end the access of all other principals.</summary>
     public bool ChecksLockout { get; init; }
 
+    /// <summary>The service that accepts changes of ACLs only through its own API, or null.</summary>
+    public string? AclManager { get; init; }
+
     /// <summary>Returns whether a drill may create and delete its scratch topics.</summary>
     public bool AllowsDrills() => !IsReadOnly && OwnedTopics.Matches(DrillSettings.TopicPrefix);
 }

@@ -54,6 +54,8 @@ internal sealed class ExternalPolicy : ServerPolicy
         if (!AllowsDeletion || resource is not IServerObject { AdoptedName: { } name })
             return false;
         var type = ResourceKinds.Of(resource).Deletion.Destroys;
+        if (type == DestructibleType.Credential && Provider.IgnoresAclWrites())
+            return false;
         return ExplainForeignName(type, name) is null && !IsIndispensable(type, name);
     }
 

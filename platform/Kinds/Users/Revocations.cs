@@ -83,15 +83,19 @@ internal static class Revocations
             || LiveRelatedResources.Read(live) is not KafkaUser { Status.UserName: { } name } user
             || observed.Find(ResourceKinds.ObjectOf(user.ClusterKey)) is not { IsTerminating: false }
             || ServerPolicy.Of(user.ClusterKey, observed)
-                is not ExternalPolicy { IsKnown: true, IsReadOnly: false, AllowsDeletion: false } policy
+                is not ExternalPolicy { IsKnown: true, IsReadOnly: false } policy
+            || (policy.AllowsDeletion && !policy.Provider.IgnoresAclWrites())
             || policy.CheckOwnership(user) is not null
             || policy.IsIndispensable(DestructibleType.Credential, name)
             || !HasAccess(user)
             || deletions.Any(deletion => deletion.Key == user.ClusterKey)
         )
             return change;
+        var cause = policy.Provider.IgnoresAclWrites()
+            ? $"{policy.Provider} manages ACLs with its own API: delete them there, and"
+            : $"{user.ClusterKey} does not allow deletions:";
         var explanation =
-            $"user {name} would keep its access, because {user.ClusterKey} does not allow deletions: commit the user "
+            $"user {name} would keep its access, because {cause} commit the user "
             + "without spec.acls and spec.authentication first, or delete the resource with kubectl to leave the "
             + "user in Kafka";
         return change with { Blocked = new BlockReason(TenantAccess.AccessRemains, explanation) };

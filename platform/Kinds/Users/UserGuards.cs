@@ -29,6 +29,12 @@ internal static class UserGuards
             : null;
     }
 
+    /// <summary>A manifest can still declare the ACLs that the provider reports.</summary>
+    public static BlockReason? CheckAclWrites(KafkaProvider provider, IEnumerable<Effect> effects) =>
+        provider.IgnoresAclWrites() && effects.Any(effect => effect is UserEffect.AlterAcls)
+            ? Block(provider, "manages ACLs with its own API; change them there, and make spec.acls match them")
+            : null;
+
     private static BlockReason Block(KafkaProvider provider, string problem) =>
         new(ExternalReasons.UnsupportedByProvider, $"{provider} {problem}");
 }

@@ -48,7 +48,7 @@ internal static class UserPlanning
         {
             Exclusion = rename ?? policy.CheckOwnership(user) ?? UserGuards.CheckProvider(policy.Provider, user),
             Unreadable = Comparison.ReasonOf(listing.FindFailure(hasPassword, user.Spec.Quotas is not null)),
-            Block = lockout,
+            Block = UserGuards.CheckAclWrites(policy.Provider, comparison.Effects) ?? lockout,
             Effects = comparison.Effects.AddRange(PlanFormerSecret(difference, user)),
             IsStatusOutdated = difference.HasOutdatedStatus,
         };

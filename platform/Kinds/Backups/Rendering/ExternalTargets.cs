@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Backups.Rendering;
 
@@ -21,6 +22,7 @@ internal static class ExternalTargets
             OwnedGroups = SelectionOf(cluster.Spec.Ownership?.GroupPrefixes),
             OwnUsers = [.. cluster.OwnUsers()],
             ChecksLockout = cluster.ChecksLockout(),
+            AclManager = cluster.Spec.Provider.IgnoresAclWrites() ? $"{cluster.Spec.Provider}" : null,
         };
 
     /// <summary>Returns why the cluster allows no drills, with the remedy, or null if it allows them.</summary>

@@ -4,6 +4,7 @@ using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Restore;
@@ -49,6 +50,14 @@ public sealed class ExternalLimitsTests
         var ownership = new OwnedNames { UserPrefixes = prefix is null ? [] : [prefix] };
 
         Assert.Empty(Apply(new ExternalKafkaClusterSpec { Ownership = ownership }).Acls);
+    }
+
+    [Fact]
+    public void ACLs_are_rejected_where_the_provider_manages_them()
+    {
+        var failure = Assert.Throws<BackupException>(() => Apply(new() { Provider = KafkaProvider.Aiven }));
+
+        Assert.Contains("Aiven manages the ACLs", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact]

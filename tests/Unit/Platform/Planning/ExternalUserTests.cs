@@ -162,6 +162,7 @@ public sealed class ExternalUserTests
     [Theory]
     [InlineData("AmazonMSK", Generated, "UnsupportedByProvider")]
     [InlineData("Aiven", Generated, "UnsupportedByProvider")]
+    [InlineData("Aiven", ReadsOrders, "UnsupportedByProvider")]
     [InlineData("Redpanda", Generated, null)]
     [InlineData("AmazonMSK", ReadsOrders, null)]
     [InlineData("AmazonMSKServerless", ReadsOrders, "UnsupportedByProvider")]
@@ -171,6 +172,16 @@ public sealed class ExternalUserTests
             reason,
             new ExternalWorld($""", "provider":"{provider}" """).HasInGit(User(spec)).Change().Blocked?.Code
         );
+
+    [Theory]
+    [InlineData(ReadsOrders, null)]
+    [InlineData(""" "principal":"User:checkout" """, "UnsupportedByProvider")]
+    public void Acls_on_Aiven_can_be_declared_but_not_removed(string spec, string? reason)
+    {
+        var world = new ExternalWorld(""", "provider":"Aiven" """).HasUser("checkout", WithAcls(ReadOrders));
+
+        Assert.Equal(reason, world.HasInGit(User(spec)).Change().Blocked?.Code);
+    }
 
     [Theory]
     [InlineData(ReadsOrders, null)]
@@ -205,6 +216,7 @@ public sealed class ExternalUserTests
     [InlineData("", ReadsOrders, "AccessRemains")]
     [InlineData("", """ "principal":"User:checkout" """, null)]
     [InlineData(""", "allowDeletion":true """, ReadsOrders, null)]
+    [InlineData(""", "allowDeletion":true, "provider":"Aiven" """, ReadsOrders, "AccessRemains")]
     [InlineData(""", "mode":"Observe" """, ReadsOrders, null)]
     public void Removal_that_would_leave_access_is_not_applied(string cluster, string spec, string? reason)
     {
