@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Confluent.Kafka;
 using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Protocol;
@@ -11,6 +12,7 @@ namespace GitOpsKafka.Kafka.Protocol;
 internal static class ApiVersionsMessage
 {
     private const string Operation = "describe features";
+    private const string TooOld = "the broker is too old; upgrade it to Kafka 2.8 or later";
     private const ApiKey Key = ApiKey.ApiVersions;
     private const int SupportedFeaturesTag = 0;
     private const int FinalizedEpochTag = 1;
@@ -32,7 +34,8 @@ internal static class ApiVersionsMessage
         // This is the only response whose header has no tagged fields, so that clients of any version can parse it.
         var response = ResponseReader.WithoutHeader(bytes);
         response.ReadInt32(); // correlation id
-        KafkaErrors.ThrowIfError(Operation, response.ReadInt16());
+        var code = response.ReadInt16();
+        KafkaErrors.ThrowIfError(Operation, code, (ErrorCode)code == ErrorCode.UnsupportedVersion ? TooOld : null);
         var requests = ImmutableDictionary.CreateBuilder<ApiKey, ApiRange>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {

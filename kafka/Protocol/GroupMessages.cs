@@ -4,7 +4,7 @@ using GitOpsKafka.Contracts;
 namespace GitOpsKafka.Kafka.Protocol;
 
 /// <summary>
-/// ListGroups versions 4 and 5, FindCoordinator versions 4 and 6, and OffsetFetch versions 7 and 8. Pure.
+/// ListGroups versions 4 and 5, FindCoordinator versions 3, 4 and 6, and OffsetFetch versions 7 and 8. Pure.
 /// Source: https://kafka.apache.org/protocol#The_Messages_ListGroups and the sections of the other two requests.
 /// </summary>
 internal static class GroupMessages
@@ -18,14 +18,22 @@ internal static class GroupMessages
     public static BrokerRequest<List<ListedGroup>> ListGroups { get; } =
         new("list groups", new ApiRange(ApiKey.ListGroups, 4, 5), WriteListGroups, ReadGroups);
 
+    /// <param name="groups">More than one group needs Kafka 3.0.</param>
     public static BrokerRequest<Dictionary<string, CallResult<BrokerView>>> FindCoordinators(
         IReadOnlyCollection<string> groups
     ) =>
         new(
             "find group coordinators",
-            new ApiRange(ApiKey.FindCoordinator, 4, 4),
-            request => request.Byte(GroupKeyType).TextArray(groups),
-            ReadCoordinators
+            new ApiRange(ApiKey.FindCoordinator, (short)(groups.Count == 1 ? 3 : 4), 4),
+            request =>
+            {
+                if (request.Version >= 4)
+                    request.Byte(GroupKeyType).TextArray(groups);
+                else
+                    request.Text(groups.Single()).Byte(GroupKeyType);
+            },
+            (ref response) =>
+                response.Version >= 4 ? ReadCoordinators(ref response) : ReadCoordinator(groups.Single(), ref response)
         );
 
     /// <summary>Finds the brokers that store the state of share groups, with version 6 of the request.</summary>
@@ -85,16 +93,26 @@ internal static class GroupMessages
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {
             var group = response.ReadString() ?? "";
-            var broker = new BrokerView(response.ReadInt32(), response.ReadString() ?? "", response.ReadInt32(), null);
-            var error = new Error((ErrorCode)response.ReadInt16(), response.ReadString() ?? "");
+            coordinators[group] = ToResult(group, ReadBroker(ref response), response.ReadItemError());
             response.SkipTaggedFields();
-            coordinators[group] = error.IsError
-                ? new(null, KafkaErrors.ToException($"find the coordinator of group {group}", error))
-                : new(broker);
         }
 
         return coordinators;
     }
+
+    private static Dictionary<string, CallResult<BrokerView>> ReadCoordinator(string group, ref ResponseReader response)
+    {
+        var error = response.ReadItemError();
+        return new(StringComparer.Ordinal) { [group] = ToResult(group, ReadBroker(ref response), error) };
+    }
+
+    private static BrokerView ReadBroker(ref ResponseReader response) =>
+        new(response.ReadInt32(), response.ReadString() ?? "", response.ReadInt32(), null);
+
+    private static CallResult<BrokerView> ToResult(string group, BrokerView broker, Error error) =>
+        error.IsError
+            ? new(null, KafkaErrors.ToException($"find the coordinator of group {group}", error))
+            : new(broker);
 
     private static void WriteFetchOffsets(RequestWriter request, IReadOnlyCollection<string> groups)
     {

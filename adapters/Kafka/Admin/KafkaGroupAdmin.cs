@@ -60,7 +60,7 @@ internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
         var view = await metadata.ReadAsync([OffsetsTopic], cancellationToken);
         if (
             view.Topics.Any(topic => KafkaErrors.IsNoSuchTopic(topic.Error))
-            && !await IsListedAsync(group, view, cancellationToken)
+            && !await HasGroupsAsync(view, cancellationToken)
         )
             return new GroupPosition(HasMembers: false, new Dictionary<PartitionId, StoredOffset>());
 
@@ -120,15 +120,18 @@ internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
         return true;
     }
 
-    /// <summary>A hosted service can hide the offsets topic although it has groups.</summary>
-    private async Task<bool> IsListedAsync(string group, MetadataView view, CancellationToken cancellationToken)
+    /// <summary>
+    /// A hosted service can hide the offsets topic, and any group proves that it exists. The requested group itself may
+    /// be unlisted because its coordinator is unavailable or because this principal may not describe it.
+    /// </summary>
+    private async Task<bool> HasGroupsAsync(MetadataView view, CancellationToken cancellationToken)
     {
         var listings = await Task.WhenAll(
             view.Cluster.Brokers.Select(broker =>
                 calls.RequestAsync(broker, GroupMessages.ListGroups, cancellationToken)
             )
         );
-        return listings.Any(groups => groups.Exists(listed => listed.Id == group));
+        return listings.Any(groups => groups.Count > 0);
     }
 
     private async Task<BrokerView> FindCoordinatorAsync(string group, CancellationToken cancellationToken) =>

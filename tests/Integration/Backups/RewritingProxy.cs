@@ -59,9 +59,21 @@ internal sealed class RewritingProxy : IAsyncDisposable
             [(earlier.ToByteArray(bigEndian: true), current.ToByteArray(bigEndian: true))]
         );
 
-    /// <summary>Makes a broker report that it has no offsets topic, as hosted services do.</summary>
-    public static RewritingProxy WithHiddenOffsetsTopic(string broker) =>
-        new(broker, isAdvertised: true, [("__consumer_offsets"u8.ToArray(), "__consumer_OFFSETS"u8.ToArray())]);
+    /// <summary>
+    /// Makes a broker report its internal topics as unknown, as hosted services do. Only an ACL also removes them from
+    /// the list of all topics.
+    /// </summary>
+    public static RewritingProxy WithHiddenTopics(string broker, OfferedVersions? versions = null) =>
+        new(
+            broker,
+            isAdvertised: true,
+            [
+                ("__consumer_offsets"u8.ToArray(), "__consumer_OFFSETS"u8.ToArray()),
+                ("__transaction_state"u8.ToArray(), "__transaction_STATE"u8.ToArray()),
+                ("__share_group_state"u8.ToArray(), "__share_group_STATE"u8.ToArray()),
+            ],
+            versions
+        );
 
     /// <summary>Makes a broker offer only the API versions of an older server.</summary>
     public static RewritingProxy WithVersions(string broker, OfferedVersions versions) =>

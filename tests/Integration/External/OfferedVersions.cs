@@ -1,14 +1,15 @@
 using System.Buffers.Binary;
 using System.Collections.Concurrent;
 using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Tests.Integration.Protocol;
 
 namespace GitOpsKafka.Tests.Integration.External;
 
 /// <summary>Limits the API versions of a broker to those of an older server. Thread-safe.</summary>
 internal sealed class OfferedVersions(string server)
 {
-    public const string Kafka = "Kafka 2.8";
-    public const string Redpanda = "Redpanda 24.3";
+    public const string Kafka = "2.8.0";
+    public const string Redpanda = ServerVersions.Redpanda;
 
     /// <summary>The position of the list in an ApiVersions response: after the size, the id and the error.</summary>
     private const int ListStart = 10;
@@ -16,45 +17,7 @@ internal sealed class OfferedVersions(string server)
     /// <summary>An entry has the key, the lowest and the highest version, and no tagged fields.</summary>
     private const int EntryBytes = 7;
 
-    /// <summary>
-    /// The highest versions. Sources: clients/src/main/resources/common/message in Kafka 2.8.2, and
-    /// src/v/kafka/server/handlers in Redpanda 24.3.1. The APIs that are not listed are not offered.
-    /// </summary>
-    private static readonly Dictionary<ApiKey, (short? Kafka, short? Redpanda)> Highest = new()
-    {
-        [ApiKey.Produce] = (9, 7),
-        [ApiKey.Fetch] = (12, 11),
-        [ApiKey.ListOffsets] = (6, 4),
-        [ApiKey.Metadata] = (11, 8),
-        [ApiKey.OffsetCommit] = (8, 8),
-        [ApiKey.OffsetFetch] = (7, 7),
-        [ApiKey.FindCoordinator] = (3, 3),
-        [ApiKey.LeaveGroup] = (4, 4),
-        [ApiKey.DescribeGroups] = (5, 5),
-        [ApiKey.ListGroups] = (4, 4),
-        [ApiKey.SaslHandshake] = (1, 1),
-        [ApiKey.ApiVersions] = (3, 3),
-        [ApiKey.CreateTopics] = (7, 6),
-        [ApiKey.DeleteTopics] = (6, 5),
-        [ApiKey.InitProducerId] = (4, 3),
-        [ApiKey.DescribeAcls] = (2, 2),
-        [ApiKey.CreateAcls] = (2, 2),
-        [ApiKey.DeleteAcls] = (2, 2),
-        [ApiKey.DescribeConfigs] = (4, 4),
-        [ApiKey.AlterReplicaLogDirs] = (2, null),
-        [ApiKey.DescribeLogDirs] = (2, 2),
-        [ApiKey.SaslAuthenticate] = (2, 2),
-        [ApiKey.CreatePartitions] = (3, 3),
-        [ApiKey.ElectLeaders] = (2, null),
-        [ApiKey.IncrementalAlterConfigs] = (1, 1),
-        [ApiKey.AlterPartitionReassignments] = (0, 0),
-        [ApiKey.ListPartitionReassignments] = (0, 0),
-        [ApiKey.DescribeClientQuotas] = (1, 1),
-        [ApiKey.AlterClientQuotas] = (1, 1),
-        [ApiKey.DescribeUserScramCredentials] = (0, null),
-        [ApiKey.AlterUserScramCredentials] = (0, null),
-        [ApiKey.UpdateFeatures] = (0, null),
-    };
+    private readonly Dictionary<ApiKey, ApiRange> _accepted = ServerVersions.FromTable(server);
 
     /// <summary>The requests that the older server would not have understood.</summary>
     public ConcurrentQueue<string> Violations { get; } = [];
@@ -90,6 +53,5 @@ internal sealed class OfferedVersions(string server)
 
     private static short Int16At(byte[] bytes, int start) => BinaryPrimitives.ReadInt16BigEndian(bytes.AsSpan(start));
 
-    private short? HighestOf(ApiKey key) =>
-        server == Kafka ? Highest.GetValueOrDefault(key).Kafka : Highest.GetValueOrDefault(key).Redpanda;
+    private short? HighestOf(ApiKey key) => _accepted.GetValueOrDefault(key)?.MaxVersion;
 }

@@ -12,7 +12,7 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration.Groups;
 
 /// <summary>An installation with one cluster, one group and one topic. Not thread-safe.</summary>
-internal sealed class GroupScenario(CrashEnvironment environment, SourceKafka kafka, KafkaBroker broker)
+internal sealed class GroupScenario(CrashEnvironment environment, SourceKafka kafka, KafkaBroker broker, string address)
 {
     /// <summary>The offsets that the group has committed at the start.</summary>
     public static readonly long[] Committed = [10, 1, 1];
@@ -43,19 +43,21 @@ internal sealed class GroupScenario(CrashEnvironment environment, SourceKafka ka
 
     /// <summary>Runs a test with a reconciler and without a worker. It prints the logs after a failure.</summary>
     /// <param name="external">The broker of an external cluster; null for a cluster that GitOpsKafka runs.</param>
+    /// <param name="proxy">The address through which GitOpsKafka reaches that broker; null for its own.</param>
     public static async Task RunAsync(
         CrashServers servers,
         ITestOutputHelper output,
         string name,
         Func<GroupScenario, Task> test,
-        KafkaBroker? external = null
+        KafkaBroker? external = null,
+        string? proxy = null
     )
     {
         Skip.If(servers.SkipReason is not null, servers.SkipReason);
         var broker = external ?? servers.Kafka;
         await using var environment = await CrashEnvironment.BuildAsync(servers, name);
         using var kafka = new SourceKafka(broker.BootstrapServers);
-        var scenario = new GroupScenario(environment, kafka, broker);
+        var scenario = new GroupScenario(environment, kafka, broker, proxy ?? broker.BootstrapServers);
         try
         {
             await scenario.PushAsync(spec: null);
@@ -81,7 +83,7 @@ internal sealed class GroupScenario(CrashEnvironment environment, SourceKafka ka
     public Task PushAsync(string? spec)
     {
         var cluster = IsExternal
-            ? $"connection: {{bootstrapServers: '{broker.BootstrapServers}'}}, mode: Manage"
+            ? $"connection: {{bootstrapServers: '{address}'}}, mode: Manage"
             : "version: 4.3.1, controllers: {replicas: 3, storage: {ephemeral: true}}, "
                 + "brokers: {replicas: 1, storage: {ephemeral: true}}, "
                 + OpenCluster.Fields;

@@ -3,7 +3,9 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Integration.Backups;
 using GitOpsKafka.Tests.Integration.Crashes;
+using GitOpsKafka.Tests.Integration.External;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 using static GitOpsKafka.Tests.Integration.Groups.GroupScenario;
@@ -30,11 +32,13 @@ public sealed class OffsetResetTests(CrashServers servers, ITestOutputHelper out
 
     [SkippableFact]
     [Trait("Category", "Soak")]
-    public async Task External_Kafka_3_supports_a_reset_and_rejects_group_configuration()
+    public async Task Old_Kafka_with_hidden_topics_supports_a_reset_and_rejects_group_configuration()
     {
         var skipReason = servers.SkipReason ?? TestDependencies.Current.KafkaVersionSkipReason("3.9.2");
         Skip.If(skipReason is not null, skipReason);
         await using var broker = await KafkaBroker.StartNewAsync(default, TestDependencies.Current.Kafka("3.9.2"));
+        var versions = new OfferedVersions(OfferedVersions.Kafka);
+        await using var proxy = RewritingProxy.WithHiddenTopics(broker.BootstrapServers, versions);
 
         await RunAsync(
             servers,
@@ -49,8 +53,10 @@ public sealed class OffsetResetTests(CrashServers servers, ITestOutputHelper out
                 Assert.Contains("Kafka 4.0", ReadyOf(rejected)!.Message);
                 await scenario.RemoveAsync();
             },
-            broker
+            broker,
+            proxy.Address
         );
+        Assert.Empty(versions.Violations);
     }
 
     [SkippableFact]

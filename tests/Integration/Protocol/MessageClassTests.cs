@@ -20,10 +20,13 @@ public sealed class MessageClassTests
     private static readonly string Folder = Path.Combine(Checkout.Root, "tests", "Integration", "Protocol");
 
     [Fact]
-    public void Every_api_has_a_sample() =>
-        Assert.Empty(
-            Enum.GetValues<ApiKey>().Except(MessageSamples.All().Select(sample => sample.Request.Versions.Key))
-        );
+    public void Every_api_and_every_version_of_a_variant_has_a_sample()
+    {
+        var sampled = MessageSamples.All().SelectMany(VersionsOf).ToList();
+
+        Assert.Empty(Enum.GetValues<ApiKey>().Except(sampled.Select(version => version.Key)));
+        Assert.Empty(MessageSamples.Variants().SelectMany(VersionsOf).Except(sampled));
+    }
 
     [SkippableFact]
     public async Task Client_and_Kafka_agree_on_the_fields_of_every_version()
@@ -32,9 +35,8 @@ public sealed class MessageClassTests
         Skip.If(skipReason is not null, skipReason);
         var cases = (
             from sample in MessageSamples.All()
-            let range = sample.Request.Versions
-            from version in Enumerable.Range(range.MinVersion, range.MaxVersion - range.MinVersion + 1)
-            select (sample.Request, sample.ArrayLength, Version: (short)version)
+            from version in VersionsOf(sample)
+            select (sample.Request, sample.ArrayLength, version.Version)
         ).ToList();
 
         var answers = await AskKafkaAsync(
@@ -56,6 +58,12 @@ public sealed class MessageClassTests
         if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
             await File.WriteAllTextAsync(file, text.ToString());
         Assert.Equal(await File.ReadAllTextAsync(file), text.ToString());
+    }
+
+    private static IEnumerable<(ApiKey Key, short Version)> VersionsOf(MessageSamples.Sample sample)
+    {
+        var (key, lowest, highest) = sample.Request.Versions;
+        return Enumerable.Range(lowest, highest - lowest + 1).Select(version => (key, (short)version));
     }
 
     private static async Task<IEnumerable<string[]>> AskKafkaAsync(IEnumerable<string> lines)

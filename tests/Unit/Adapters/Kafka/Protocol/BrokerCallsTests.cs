@@ -40,6 +40,10 @@ public sealed class BrokerCallsTests
         ApiVersionsHeader + "01 00000000 00",
         "add voter 3002: broker 7: the broker does not support the request AddRaftVoter"
     )]
+    [InlineData(
+        "00000000 0023 00000000",
+        "describe features: UnsupportedVersion: the broker is too old; upgrade it to Kafka 2.8 or later"
+    )]
     public async Task Broker_without_a_common_version_is_reported_with_the_versions_it_supports(
         string versions,
         string message
