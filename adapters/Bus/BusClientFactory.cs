@@ -9,6 +9,11 @@ namespace GitOpsKafka.Adapters.Bus;
 /// <param name="endpoint">Returns the current credentials for the managed event cluster, if it is used.</param>
 internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<BusEndpoint?>? endpoint = null)
 {
+    private string? _topicId;
+
+    /// <summary>Raised when <see cref="RunUntilChangedAsync"/> stops its client because the topic has another id.</summary>
+    public event Action? TopicRecreated;
+
     /// <summary>The last TLS or SASL failure of any client, until a caller clears it.</summary>
     public string? LastRejection { get; set; }
 
@@ -17,22 +22,16 @@ internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<
     public BusCredentials Credentials { get; } = new(options, logger);
 
     /// <summary>Runs a client of an external topic until it ends, the credentials change or the topic is recreated.</summary>
-    /// <param name="run">Runs the client. Its function returns whether the topic was recreated.</param>
-    public async Task RunUntilChangedAsync(
-        Func<Func<bool>, CancellationToken, Task> run,
+    public Task RunUntilChangedAsync(
+        Func<CancellationToken, Task> run,
         TimeProvider time,
         CancellationToken cancellationToken
-    )
-    {
-        using var topic = new TopicIdReader(this);
-        Task RunAsync(CancellationToken token) => run(() => topic.WasRecreated, token);
-        Task WatchAsync(CancellationToken token) => topic.WaitForRecreationAsync(logger, time, token);
-        await Credentials.RunUntilChangedAsync(
-            token => ClientSession.RunAsync(RunAsync, WatchAsync, token),
+    ) =>
+        Credentials.RunUntilChangedAsync(
+            session => ClientSession.RunAsync(run, token => WaitForRecreationAsync(time, token), session),
             time,
             cancellationToken
         );
-    }
 
     /// <summary>Creates the idempotent event producer.</summary>
     /// <param name="isBatching">False sends each event in its own record batch.</param>
@@ -102,6 +101,25 @@ internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<
         // continuously, so the group does not evict a worker that is only busy.
         config.SessionTimeoutMs ??= 10_000;
         return config;
+    }
+
+    /// <summary>Completes when the topic has another id than the last one that could be read, by any session.</summary>
+    private async Task WaitForRecreationAsync(TimeProvider time, CancellationToken cancellationToken)
+    {
+        using var reader = new TopicIdReader(options);
+        while (true)
+        {
+            var previous = _topicId;
+            _topicId = (await reader.ReadAsync(Credentials.ReadProperties(), cancellationToken)).Id ?? previous;
+            if (previous is not null && previous != _topicId)
+            {
+                TopicRecreated?.Invoke();
+                logger.TopicRecreated(options.Topic, previous, _topicId!);
+                return;
+            }
+
+            await Task.Delay(options.CredentialsInterval, time, cancellationToken);
+        }
     }
 
     private TClient Create<TClient>(

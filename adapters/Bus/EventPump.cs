@@ -19,6 +19,8 @@ public sealed class EventPump : BackgroundService
     private readonly ILogger _logger;
     private readonly WorkerAssignment _assignment;
     private readonly BusConnection? _connection;
+    private bool _wasTopicRecreated;
+    private string? _managedTopicId;
 
     /// <param name="handler">
     /// Completes when the event is handled. If it throws, the pump retries the event later. The token is canceled when
@@ -42,6 +44,7 @@ public sealed class EventPump : BackgroundService
         _clients = new BusClientFactory(bus, logger, () => connection?.Current?.Endpoint);
         (_options, _time, _logger, _connection) = (options, time, logger, connection);
         _dispatcher = new PumpDispatcher(options, handler, time, metrics, logger);
+        _clients.TopicRecreated += () => _wasTopicRecreated = true;
         metrics.ObserveOpen(() => _dispatcher.OpenCount);
     }
 
@@ -54,10 +57,7 @@ public sealed class EventPump : BackgroundService
                 if (_connection is null)
                     await _clients.RunUntilChangedAsync(ConsumeAsync, _time, stoppingToken);
                 else
-                    await _connection.RunAsync(
-                        (target, token) => ConsumeAsync(() => _connection.Current!.TopicId != target.TopicId, token),
-                        stoppingToken
-                    );
+                    await _connection.RunAsync(ConsumeAsync, stoppingToken);
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
             {
@@ -72,10 +72,18 @@ public sealed class EventPump : BackgroundService
         }
     }
 
-    private async Task ConsumeAsync(Func<bool> wasTopicRecreated, CancellationToken cancellationToken)
+    private Task ConsumeAsync(BusTarget target, CancellationToken cancellationToken)
+    {
+        _wasTopicRecreated |= _managedTopicId is not null && _managedTopicId != target.TopicId;
+        _managedTopicId = target.TopicId;
+        return ConsumeAsync(cancellationToken);
+    }
+
+    private async Task ConsumeAsync(CancellationToken cancellationToken)
     {
         await EventTopic.EnsureAsync(_clients, _logger, cancellationToken);
-        var thread = new PumpThread(_clients, _options, _dispatcher, _assignment, _logger);
-        await thread.RunAsync(wasTopicRecreated, cancellationToken);
+        var thread = new PumpThread(_clients, _options, _dispatcher, _assignment, _time, _logger);
+        var rewinds = Interlocked.Exchange(ref _wasTopicRecreated, false);
+        await thread.RunAsync(rewinds, cancellationToken);
     }
 }

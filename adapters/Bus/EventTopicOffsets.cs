@@ -21,7 +21,7 @@ public sealed class EventTopicOffsets : IDisposable
     {
         _clients = clients;
         _consumer = AuditLogReadThread.CreateConsumer(clients);
-        _topicId = new TopicIdReader(clients);
+        _topicId = new TopicIdReader(clients.Options);
     }
 
     /// <summary>Returns the range of each partition; empty if the topic does not exist.</summary>
@@ -32,7 +32,7 @@ public sealed class EventTopicOffsets : IDisposable
     /// <summary>Returns the id that Kafka generated when it created the topic.</summary>
     /// <returns>Either the id or the reason why it is unknown, which must not stop a caller that can read records.</returns>
     public Task<(string? Id, string? Problem)> ReadTopicIdAsync(CancellationToken cancellationToken) =>
-        _topicId.ReadAsync(cancellationToken);
+        _topicId.ReadAsync(_clients.Credentials.ReadProperties(), cancellationToken);
 
     public void Dispose()
     {

@@ -124,11 +124,7 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
             try
             {
                 if (_connection is null)
-                    await _clients.RunUntilChangedAsync(
-                        (_, token) => ConnectAsync(isBatching, token),
-                        _time,
-                        stoppingToken
-                    );
+                    await _clients.RunUntilChangedAsync(token => ConnectAsync(isBatching, token), _time, stoppingToken);
                 else
                     await ConnectToEventClusterAsync(_connection, isBatching, stoppingToken);
                 (retries, retryDelay) = (0, Backoff.First);

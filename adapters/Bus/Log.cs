@@ -160,6 +160,9 @@ internal static partial class Log
     [LoggerMessage(4035, LogLevel.Warning, "The event consumer failed; restarting it in {PauseMs} ms")]
     public static partial void PumpFailed(this ILogger logger, Exception exception, long pauseMs);
 
+    [LoggerMessage(4039, LogLevel.Warning, "Abandoned a consumer that did not close within {TimeoutMs} ms")]
+    public static partial void ConsumerCloseTimedOut(this ILogger logger, long timeoutMs);
+
     [LoggerMessage(4036, LogLevel.Debug, "Failed to store the offsets of partitions {Partitions}: {Reason}")]
     public static partial void OffsetRejected(this ILogger logger, string partitions, string reason);
 

@@ -121,6 +121,15 @@ internal sealed class PumpDispatcher(
             ];
     }
 
+    /// <inheritdoc cref="Revoke"/>
+    public IReadOnlyList<(int Partition, long Offset)> RevokeAll()
+    {
+        int[] partitions;
+        lock (_sync)
+            partitions = [.. _partitions.Keys];
+        return Revoke(partitions);
+    }
+
     /// <summary>Cancels all handlers of partitions that another process already owns, and stores no offsets.</summary>
     public void Abort(IReadOnlyCollection<int> partitions) =>
         RemovePartitions(partitions, assigned => assigned.Abort());

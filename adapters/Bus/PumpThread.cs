@@ -17,7 +17,12 @@ internal sealed class PumpThread
     private const int AwaitedEventFactor = 4;
 
     private static readonly TimeSpan PollTimeout = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>Partitions move between the workers for this long, because each notices a recreation on its own.</summary>
+    private static readonly TimeSpan RewindPeriod = TimeSpan.FromMinutes(1);
+
+    private readonly TaskCompletionSource _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly PumpOptions _options;
     private readonly PumpDispatcher _dispatcher;
@@ -26,6 +31,10 @@ internal sealed class PumpThread
     private readonly HashSet<int> _paused = [];
     private readonly BusClientFactory _clients;
     private readonly WorkerAssignment _assignment;
+    private readonly TimeProvider _time;
+    private readonly HashSet<int> _rewound = [];
+    private bool _rewinds;
+    private long? _firstAssignedAt;
     private bool _hasAssignmentChanged;
 
     public PumpThread(
@@ -33,10 +42,12 @@ internal sealed class PumpThread
         PumpOptions options,
         PumpDispatcher dispatcher,
         WorkerAssignment assignment,
+        TimeProvider time,
         ILogger logger
     )
     {
         (_clients, _options, _dispatcher, _assignment, _logger) = (clients, options, dispatcher, assignment, logger);
+        _time = time;
         clients.LastRejection = null;
         var config = clients.ConsumerConfig(options.GroupId);
         config.GroupInstanceId ??= options.GroupInstanceId;
@@ -58,25 +69,41 @@ internal sealed class PumpThread
 
     private long PauseAt => (long)_options.MaxBufferedBytes * (_assignment.AwaitsEvent ? AwaitedEventFactor : 1);
 
+    /// <summary>Whether the dispatcher is free for the next consumer. This one may still be closing.</summary>
+    private bool IsReleased => _released.Task.IsCompleted;
+
     /// <summary>Runs until it is canceled, and then releases its partitions.</summary>
-    /// <param name="wasTopicRecreated">Is asked at the end. If it was, the group continues from offset 0.</param>
+    /// <param name="rewinds">
+    /// Whether to ignore the committed offsets because the topic was recreated. A commit names the topic and not its id,
+    /// so an earlier consumer may have committed offsets of the old topic for the new one.
+    /// </param>
     /// <exception cref="KafkaException">The consumer failed with a fatal error.</exception>
-    public Task RunAsync(Func<bool> wasTopicRecreated, CancellationToken cancellationToken)
+    public async Task RunAsync(bool rewinds, CancellationToken cancellationToken)
     {
-        new Thread(() => Run(wasTopicRecreated, cancellationToken))
+        _rewinds = rewinds;
+        new Thread(() => Run(cancellationToken)) { Name = "event-pump", IsBackground = true }.Start();
+        await Task.WhenAny(_released.Task, _completion.Task);
+        try
         {
-            Name = "event-pump",
-            IsBackground = true,
-        }.Start();
-        return _completion.Task;
+            // librdkafka has no timeout for closing. The thread stays behind, and the group evicts its consumer.
+            await _completion.Task.WaitAsync(CloseTimeout, _time, CancellationToken.None);
+        }
+        catch (TimeoutException)
+        {
+            _logger.ConsumerCloseTimedOut((long)CloseTimeout.TotalMilliseconds);
+        }
+        finally
+        {
+            _assignment.LeaveGroup();
+        }
     }
 
-    private void Run(Func<bool> wasTopicRecreated, CancellationToken cancellationToken)
+    private void Run(CancellationToken cancellationToken)
     {
         try
         {
             using (_consumer)
-                Poll(wasTopicRecreated, cancellationToken);
+                Poll(cancellationToken);
             _completion.SetResult();
         }
         catch (Exception exception)
@@ -85,7 +112,7 @@ internal sealed class PumpThread
         }
     }
 
-    private void Poll(Func<bool> wasTopicRecreated, CancellationToken cancellationToken)
+    private void Poll(CancellationToken cancellationToken)
     {
         _consumer.Subscribe(_clients.Options.Topic);
         try
@@ -95,31 +122,19 @@ internal sealed class PumpThread
         }
         finally
         {
-            Close(rewinds: wasTopicRecreated());
+            Close();
         }
     }
 
-    private void Close(bool rewinds)
+    private void Close()
     {
-        try
-        {
-            // With revoked credentials, Close can hang forever. The group then evicts the consumer instead.
-            var closes = rewinds || (_clients.LastRejection is null && !_clients.Credentials.HaveChanged);
-            if (rewinds || !closes)
-            {
-                var partitions = _consumer.Assignment.ConvertAll(partition => partition.Partition.Value);
-                var handled = _dispatcher.Revoke(partitions);
-                StoreOffsets(rewinds ? partitions.ConvertAll(partition => (partition, 0L)) : handled);
-            }
-
-            // Close calls the revocation handler, which waits for the running handlers, and commits the stored offsets.
-            if (closes)
-                _consumer.Close();
-        }
-        finally
-        {
-            _assignment.LeaveGroup();
-        }
+        // With revoked credentials, Close would never end, and its client would keep connecting.
+        var closes = _clients.LastRejection is null && !_clients.Credentials.HaveChanged;
+        StoreOffsets(_dispatcher.RevokeAll());
+        _released.SetResult();
+        // Close commits the stored offsets.
+        if (closes)
+            _consumer.Close();
     }
 
     private void PollOnce()
@@ -216,16 +231,27 @@ internal sealed class PumpThread
         _assignment.IsBacklogged = _paused.Count > 0 && bufferedBytes > resumeAt;
     }
 
-    private void OnPartitionsAssigned(List<TopicPartition> partitions)
+    /// <returns>The offsets at which to start. An unset one stands for the committed offset.</returns>
+    private List<TopicPartitionOffset> OnPartitionsAssigned(List<TopicPartition> partitions)
     {
+        if (IsReleased)
+            return partitions.ConvertAll(partition => new TopicPartitionOffset(partition, Offset.Unset));
         var partitionIds = partitions.ConvertAll(partition => partition.Partition.Value);
         _dispatcher.Assign(partitionIds);
         _hasAssignmentChanged = true;
         _logger.PartitionsAssigned(string.Join(", ", partitionIds));
+        _firstAssignedAt ??= _time.GetTimestamp();
+        _rewinds &= _time.GetElapsedTime(_firstAssignedAt.Value) < RewindPeriod;
+        return partitions.ConvertAll(partition => new TopicPartitionOffset(
+            partition,
+            _rewinds && _rewound.Add(partition.Partition.Value) ? Offset.Beginning : Offset.Unset
+        ));
     }
 
     private void OnPartitionsRevoked(List<TopicPartitionOffset> partitions)
     {
+        if (IsReleased)
+            return;
         var partitionIds = partitions.ConvertAll(partition => partition.Partition.Value);
         var positions = _dispatcher.Revoke(partitionIds);
         _hasAssignmentChanged = true;
@@ -244,6 +270,8 @@ internal sealed class PumpThread
 
     private void OnPartitionsLost(List<TopicPartitionOffset> partitions)
     {
+        if (IsReleased)
+            return;
         var partitionIds = partitions.ConvertAll(partition => partition.Partition.Value);
         _dispatcher.Abort(partitionIds);
         _hasAssignmentChanged = false;

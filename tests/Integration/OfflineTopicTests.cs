@@ -3,7 +3,6 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.TestCluster;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration;
@@ -27,6 +26,10 @@ public sealed class OfflineTopicTests
         await using var brokers = await KafkaBrokers.StartAsync(3, None, TestDependencies.Current.Kafka("4.3.1"));
         using var admin = new KafkaAdmin(brokers.BootstrapServers, TimeSpan.FromSeconds(15));
         await admin.CreateTopicAsync("single.v1", 3, 1, ImmutableDictionary<string, string>.Empty, None);
+        var bus = new BusOptions { BootstrapServers = brokers.Nodes[0].BootstrapServers, Topic = "single.v1" };
+        using var probe = new EventTopicProbe(Options.Create(bus));
+        var endpoint = new BusEndpoint(bus.BootstrapServers, ImmutableDictionary<string, string>.Empty);
+        var id = await probe.ReadTopicIdAsync(endpoint, None);
 
         await brokers.Nodes[2].StopAsync(None);
 
@@ -36,30 +39,8 @@ public sealed class OfflineTopicTests
             TimeSpan.FromMinutes(1)
         );
         Assert.Equal(3, (await admin.DescribeTopicsAsync(null, None))["single.v1"].Partitions.Length);
-        await AssertProbeTimesOutAsync(brokers.Nodes[0].BootstrapServers, "single.v1");
-    }
-
-    /// <summary>A probe that hangs would keep a process from ever loading a renewed certificate.</summary>
-    private static async Task AssertProbeTimesOutAsync(string bootstrap, string topic)
-    {
-        var options = new BusOptions
-        {
-            BootstrapServers = bootstrap,
-            Topic = topic,
-            RequestTimeout = TimeSpan.FromSeconds(2),
-        };
-        using var probe = new EventTopicProbe(Options.Create(options), NullLogger<EventTopicProbe>.Instance);
-        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        var endpoint = new BusEndpoint(bootstrap, ImmutableDictionary<string, string>.Empty);
-        await Eventually.TrueAsync(
-            async () =>
-            {
-                // A broker that is slow or does not know of the failure yet gives another result.
-                var failure = await Record.ExceptionAsync(() => probe.ReadTopicIdAsync(endpoint, limit.Token));
-                return failure?.Message.Contains("no in-sync replica", StringComparison.Ordinal) == true;
-            },
-            "the probe of the event topic to time out"
-        );
+        // A probe that hangs would keep a process from ever loading a renewed certificate.
+        Assert.Equal(id, await probe.ReadTopicIdAsync(endpoint, None));
     }
 
     private static async Task<bool> HasEmptyIsrAsync(KafkaAdmin admin)

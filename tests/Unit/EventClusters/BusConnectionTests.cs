@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using System.Threading.Channels;
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.EventClusters;
@@ -63,6 +64,35 @@ public sealed class BusConnectionTests(MockBusFixture bus) : IClassFixture<MockB
         Assert.Single(report.Findings.OfType<AuditLogFinding.Recreated>());
         Assert.Equal(1, Assert.Single(report.Findings.OfType<AuditLogFinding.Missing>()).To);
         await publisher.StopAsync(None);
+    }
+
+    /// <summary>The mock keeps the offsets, like a broker that received their commit after the recreation.</summary>
+    [Fact]
+    public async Task Pump_reads_a_recreated_topic_from_its_beginning_whatever_was_committed()
+    {
+        var options = bus.NewTopicOptions(_spool.Path);
+        using var publisher = await bus.PublishAsync(options, count: 1, keys: 1);
+        var assignment = new WorkerAssignment();
+        var deliveries = Channel.CreateUnbounded<ChangeDelivery>();
+        using var pump = bus.CreatePump(
+            options,
+            (delivery, token) => deliveries.Writer.WriteAsync(delivery, token).AsTask(),
+            assignment,
+            connection: _connection
+        );
+        _connection.Update(Target(options, "first"));
+        await pump.StartAsync(None);
+        using var timeout = new CancellationTokenSource(Timeout);
+        var first = await deliveries.Reader.ReadAsync(timeout.Token);
+        // This consumer commits and ends before anything shows that the topic is new.
+        await Eventually.TrueAsync(() => Task.FromResult(assignment.IsInGroup), "the assignment");
+        _connection.Update(Target(options, "first"));
+        await Eventually.TrueAsync(() => Task.FromResult(!assignment.IsInGroup), "the consumer to close");
+
+        _connection.Update(Target(options, "second"));
+
+        Assert.Equal(first.Envelope.Id, (await deliveries.Reader.ReadAsync(timeout.Token)).Envelope.Id);
+        await pump.StopAsync(None);
     }
 
     [Fact]

@@ -88,6 +88,32 @@ public sealed class EventPumpHandoverTests(MockBusFixture bus) : IClassFixture<M
         await secondPump.StopAsync(CancellationToken.None);
     }
 
+    /// <summary>Closing waits for the last commit, which waits for the coordinator as long as a session lasts.</summary>
+    [Fact]
+    public async Task Pump_stops_while_its_last_commit_cannot_reach_Kafka()
+    {
+        var (started, released) = (new TaskCompletionSource(), new TaskCompletionSource());
+        var kafka = MockBus.Start();
+        var options = kafka.CreateOptions("changes", _spool.Path);
+        options.Kafka["session.timeout.ms"] = "60000";
+        using var pump = bus.CreatePump(options, (_, _) =>
+        {
+            started.TrySetResult();
+            return released.Task;
+        });
+        using (kafka)
+        {
+            using var publisher = await bus.PublishAsync(options, count: 1, keys: 1);
+            await publisher.StopAsync(CancellationToken.None);
+            await pump.StartAsync(CancellationToken.None);
+            await started.Task.WaitAsync(WaitTimeout);
+        }
+
+        released.SetResult();
+
+        Assert.Null(await Record.ExceptionAsync(() => pump.StopAsync(CancellationToken.None).WaitAsync(WaitTimeout)));
+    }
+
     /// <summary>The Kafka client keeps such partitions paused across the revocation.</summary>
     [Fact]
     [Trait("Category", "Soak")]

@@ -44,7 +44,8 @@ public sealed class MockBusFixture : IDisposable
         BusOptions options,
         Func<ChangeDelivery, CancellationToken, Task> handler,
         WorkerAssignment? assignment = null,
-        int? maxBufferedBytes = null
+        int? maxBufferedBytes = null,
+        BusConnection? connection = null
     ) =>
         new(
             options,
@@ -58,7 +59,8 @@ public sealed class MockBusFixture : IDisposable
             TimeProvider.System,
             CreateMetrics(),
             NullLogger<EventPump>.Instance,
-            assignment
+            assignment,
+            connection
         );
 
     /// <summary>
