@@ -63,14 +63,26 @@ public sealed class DurabilityTests(RealPlatform platform, ITestOutputHelper out
 
     [SkippableFact]
     [Trait("Category", "Soak")]
-    public Task Records_survive_a_drained_node() => AssertRecordsSurviveAsync("drained.v1", async () =>
-        {
-            var node = await platform.Pods.GetNodeNameAsync("orders-brokers-2");
+    public Task Records_survive_a_drained_node() =>
+        RunDisruptionAsync(
+            "drained.v1",
+            records =>
+                records.ProduceWhileAsync(async () =>
+                {
+                    var node = await platform.Pods.GetNodeNameAsync("orders-brokers-2");
 
-            await KubectlAsync("drain", node, "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=120s");
+                    await KubectlAsync(
+                        "drain",
+                        node,
+                        "--ignore-daemonsets",
+                        "--delete-emptydir-data",
+                        "--timeout=120s"
+                    );
 
-            await KubectlAsync("uncordon", node);
-        });
+                    await KubectlAsync("uncordon", node);
+                }),
+            needsOwnNodes: false
+        );
 
     [SkippableFact]
     public Task Records_survive_the_loss_of_a_node() =>
