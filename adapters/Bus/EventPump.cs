@@ -84,6 +84,15 @@ public sealed class EventPump : BackgroundService
         await EventTopic.EnsureAsync(_clients, _logger, cancellationToken);
         var thread = new PumpThread(_clients, _options, _dispatcher, _assignment, _time, _logger);
         var rewinds = Interlocked.Exchange(ref _wasTopicRecreated, false);
-        await thread.RunAsync(rewinds, cancellationToken);
+        try
+        {
+            await thread.RunAsync(rewinds, cancellationToken);
+        }
+        finally
+        {
+            // A consumer that ends before it joins the group has rewound nothing.
+            if (rewinds && !thread.HasJoined)
+                _wasTopicRecreated = true;
+        }
     }
 }

@@ -67,6 +67,9 @@ internal sealed class PumpThread
         );
     }
 
+    /// <summary>Whether the group has given this consumer an assignment. Read it after the run.</summary>
+    public bool HasJoined => _firstAssignedAt is not null;
+
     private long PauseAt => (long)_options.MaxBufferedBytes * (_assignment.AwaitsEvent ? AwaitedEventFactor : 1);
 
     /// <summary>Whether the dispatcher is free for the next consumer. This one may still be closing.</summary>

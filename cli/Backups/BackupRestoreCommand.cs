@@ -50,7 +50,7 @@ internal static class BackupRestoreCommand
             async (parsed, cancellationToken) =>
             {
                 var settings = restore.Read(parsed);
-                using var client = target.CreateClient(parsed, services);
+                using var client = target.CreateClient(parsed, services, settings);
                 if (client is null && !parsed.GetValue(dryRun))
                     throw TargetClusterOptions.Missing();
                 using var backup = await options.OpenForRestoreAsync(parsed, services, cancellationToken);

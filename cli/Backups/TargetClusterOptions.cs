@@ -2,7 +2,9 @@ using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Cli.Audit;
+using GitOpsKafka.Import.Live;
 using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Cli.Backups;
 
@@ -21,13 +23,29 @@ internal sealed class TargetClusterOptions(Command command, string purpose = "to
     public static CommandException Missing() => new("no target cluster is specified; pass --bootstrap-servers");
 
     /// <summary>Creates the client, or returns null if no cluster is specified. It connects on first use.</summary>
-    public ClusterClient? CreateClient(ParseResult parsed, CliServices services)
+    /// <param name="restore">The restore that the cluster must support, if the client is for one.</param>
+    public ClusterClient? CreateClient(ParseResult parsed, CliServices services, RestoreSettings? restore = null)
     {
         var properties = parsed.GetValue(_config) is { } config ? KafkaProperties.Read(config, services) : [];
         var bootstrap = parsed.GetValue(_bootstrap) ?? properties.GetValueOrDefault(KafkaProperties.BootstrapServers);
         if (string.IsNullOrEmpty(bootstrap))
             return null;
+        if (restore is not null)
+            CheckProvider(bootstrap, restore);
         var connection = new KafkaConnection { Bootstrap = bootstrap };
         return ClusterClientFactory.Create(connection, services.Time, properties);
+    }
+
+    /// <summary>A fence that fails later stays in the journal, and the service could not remove it either.</summary>
+    /// <exception cref="CommandException">The restore needs ACLs that the service cannot create.</exception>
+    internal static void CheckProvider(string bootstrap, RestoreSettings restore)
+    {
+        var provider = ClusterImporter.DetectProvider(bootstrap);
+        if (provider.IgnoresAclWrites() && (restore.Fence || restore.Acls))
+        {
+            throw new CommandException(
+                $"{provider} manages ACLs with its own API; stop the clients, pass --no-fence and omit --acls"
+            );
+        }
     }
 }

@@ -18,10 +18,8 @@ internal sealed class ClusterImporter(ImportScope scope, ClientFiles files, Impo
     private readonly SecretSteps _secrets = new(scope.Namespace, result.NextSteps);
 
     /// <summary>Returns the managed service whose domain the first bootstrap server has.</summary>
-    public static KafkaProvider DetectProvider(string bootstrapServers)
-    {
-        var server = bootstrapServers.Split(',')[0];
-        return server[..server.LastIndexOf(':')].ToLowerInvariant().Split('.') switch
+    public static KafkaProvider DetectProvider(string bootstrapServers) =>
+        bootstrapServers.Split(':')[0].ToLowerInvariant().Split('.') switch
         {
             [.., "kafka-serverless", _, "amazonaws", "com"] => KafkaProvider.AmazonMSKServerless,
             [.., "kafka", _, "amazonaws", "com"] => KafkaProvider.AmazonMSK,
@@ -30,7 +28,6 @@ internal sealed class ClusterImporter(ImportScope scope, ClientFiles files, Impo
             [.., "cloud", "redpanda", "com"] => KafkaProvider.Redpanda,
             _ => KafkaProvider.Generic,
         };
-    }
 
     public void Add(ResolvedConnection connection, string clusterId, KafkaProvider provider)
     {

@@ -1,6 +1,8 @@
 using System.Text.Json;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Cli.Audit;
+using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 
@@ -45,6 +47,25 @@ public sealed class BackupRestoreCommandTests : IDisposable
         Assert.Equal(3, plan.GetProperty("records").GetInt32());
         Assert.Equal("payments", plan.GetProperty("topics")[1].GetProperty("target").GetString());
         Assert.Equal("billing", plan.GetProperty("groups")[0].GetString());
+    }
+
+    [Theory]
+    [InlineData("shop.aivencloud.com:12345", true, false, true)]
+    [InlineData(",shop.aivencloud.com:12345", false, true, true)]
+    [InlineData("shop.aivencloud.com:12345", false, false, false)]
+    [InlineData("kafka", true, true, false)]
+    public void Restore_that_writes_ACLs_is_rejected_on_Aiven(string bootstrap, bool fence, bool acls, bool isRejected)
+    {
+        var settings = new RestoreSettings
+        {
+            Id = "undo",
+            Fence = fence,
+            Acls = acls,
+        };
+
+        var failure = Record.Exception(() => TargetClusterOptions.CheckProvider(bootstrap, settings));
+
+        Assert.Equal(isRejected ? typeof(CommandException) : null, failure?.GetType());
     }
 
     [Theory]

@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Threading.Channels;
@@ -88,6 +90,12 @@ public sealed class BusConnectionTests(MockBusFixture bus) : IClassFixture<MockB
         await Eventually.TrueAsync(() => Task.FromResult(assignment.IsInGroup), "the assignment");
         _connection.Update(Target(options, "first"));
         await Eventually.TrueAsync(() => Task.FromResult(!assignment.IsInGroup), "the consumer to close");
+        // The first consumer of the new topic ends before it joins the group.
+        using var silentBroker = new TcpListener(IPAddress.Loopback, 0);
+        silentBroker.Start();
+        var silent = new Dictionary<string, string> { ["bootstrap.servers"] = $"{silentBroker.LocalEndpoint}" };
+        _connection.Update(new BusTarget(new BusEndpoint(options.BootstrapServers, silent), "second"));
+        using var attempt = await silentBroker.AcceptSocketAsync(timeout.Token);
 
         _connection.Update(Target(options, "second"));
 
