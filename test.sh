@@ -125,6 +125,7 @@ announce_changes() {
     echo "- It installs Docker, containerd and nftables, and keeps about 5 GB of images in ${NODES_DIR:-/var/lib/gitopskafka-nodes}."
     echo "- Its kubelets create cgroups, load kernel modules, and set vm.overcommit_memory, vm.panic_on_oom, kernel.panic*"
     echo "  and kernel.keys.root_max* until the next boot. Their network and firewall are in a namespace of their own."
+    echo "- With cgroup v2, it enables all controllers in the root cgroup, and moves a container's processes to /init."
   fi
   if [ -t 0 ]; then read -r -t 10 -p "It starts in 10 seconds. Press Enter to start now, or Ctrl-C to cancel. " || echo; fi
 }

@@ -21,9 +21,6 @@ internal sealed class FieldRemoval
         ["metadata", "annotations"],
     ];
 
-    private readonly List<string[]> _removedObjects = [];
-    private readonly List<string[]> _emptiedLists = [];
-
     public FieldRemoval(KubeObject live, KubeObject desired, string manager)
     {
         var current = live.ToNode();
@@ -50,15 +47,15 @@ internal sealed class FieldRemoval
                 continue;
             patch ??= [];
             var owners = new Owners([.. fieldSets[true]], [.. fieldSets[false]]).Of(path);
-            AddRemovals(patch, Find(current, path), owners, isSpec ? schema : null, path);
+            AddRemovals(patch, Find(current, path), owners, isSpec ? schema : null, isSpec);
             (isSpec ? Patch : metadata)[path[^1]] = patch;
         }
     }
 
     public JsonObject Patch { get; }
 
-    /// <summary>Whether an object or a list of the spec is removed or emptied.</summary>
-    public bool EmptiesObject { get; private set; }
+    /// <summary>Whether an object or a list of the spec is emptied.</summary>
+    public bool EmptiesValue { get; private set; }
 
     /// <summary>Whether the manager still owns fields through an earlier patch, which no apply would remove.</summary>
     public bool HasPatchedFields { get; }
@@ -67,45 +64,30 @@ internal sealed class FieldRemoval
     public static bool IsPatchBy(JsonNode entry, string manager) =>
         (string?)entry["manager"] == manager && (string?)entry["operation"] == "Update";
 
-    /// <summary>Returns whether the result of an apply has a removed object, or lacks an emptied list.</summary>
-    public bool IsIncompleteIn(KubeObject result) =>
-        _removedObjects.Exists(path => result.At(path) is not null)
-        || _emptiedLists.Exists(path => result.At(path) is null);
-
     /// <param name="patch">The desired fields of the object. Each removed field is added with the value null.</param>
     /// <param name="schema">The schema of the object, or null if it has no fixed fields.</param>
-    private void AddRemovals(JsonObject patch, JsonNode? live, Owners owners, SchemaNode? schema, string[] path)
+    private void AddRemovals(JsonObject patch, JsonNode? live, Owners owners, SchemaNode? schema, bool isSpec)
     {
-        var isEmptied = patch.All(field => field.Value is JsonObject { Count: 0 });
+        var isEmptied = isSpec && patch.All(field => field.Value is JsonObject { Count: 0 });
         foreach (var (name, value) in live as JsonObject ?? [])
         {
             var property = (schema as SchemaNode.Object)?.Find(name);
             var fieldOwners = owners.Of([name]);
-            var isOurs = fieldOwners.Own.Count > 0 || WasAppliedEmpty(value, property);
+            var isOurs = fieldOwners.Own.Count > 0;
             if (patch[name] is null && isOurs && fieldOwners.Others.Count == 0)
             {
                 patch[name] = null;
                 // A default may restore the field with the same value, and the server would then keep its owner.
                 owners.Release(name);
-                var isNested = value is JsonObject or JsonArray;
-                EmptiesObject |= path is [Spec, ..] && (isEmptied || isNested);
-                if (isNested && property?.Default is null)
-                    _removedObjects.Add([.. path, name]);
-            }
-            else if (value is JsonArray { Count: > 0 } && patch[name] is JsonArray { Count: 0 })
-            {
-                EmptiesObject = true;
-                _emptiedLists.Add([.. path, name]);
+                EmptiesValue |= isEmptied;
             }
             else if (value is JsonObject && (isOurs || patch[name] is not null))
             {
                 if ((patch[name] ??= new JsonObject()) is JsonObject nested)
-                    AddRemovals(nested, value, fieldOwners, property?.Node, [.. path, name]);
-                // Kubernetes 1.20 would give the owner of an empty object its defaults, and the next apply would fail.
-                if (fieldOwners.Own.TrueForAll(fields => fields!.AsObject().All(child => child.Key == ".")))
-                    owners.Release(name);
+                    AddRemovals(nested, value, fieldOwners, property?.Node, isSpec);
             }
 
+            EmptiesValue |= value is JsonArray { Count: > 0 } && patch[name] is JsonArray { Count: 0 };
             if (patch[name] is JsonArray list)
                 AddForeign(list, value, fieldOwners, property?.Node);
         }
@@ -137,15 +119,6 @@ internal sealed class FieldRemoval
             }
         }
     }
-
-    /// <summary>Kubernetes 1.20 records no owner for an empty object, such as <c>tls: {}</c>.</summary>
-    private static bool WasAppliedEmpty(JsonNode? value, SchemaProperty? property) =>
-        property is { Default: null } && value is JsonObject && HasOnlyDefaults(value, property);
-
-    private static bool HasOnlyDefaults(JsonNode? value, SchemaProperty? property) =>
-        value is JsonObject fields
-            ? fields.All(field => HasOnlyDefaults(field.Value, (property?.Node as SchemaNode.Object)?.Find(field.Key)))
-            : property?.Default is { } byDefault && JsonNode.DeepEquals(value, JsonNode.Parse(byDefault.GetRawText()));
 
     private static JsonNode? Find(JsonNode? root, IEnumerable<string> path) =>
         path.Aggregate(root, (node, name) => (node as JsonObject)?[name]);

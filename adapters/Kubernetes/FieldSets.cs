@@ -26,8 +26,4 @@ internal static class FieldSets
             where JsonNode.DeepEquals(JsonNode.Parse(item.Key[ItemPrefix.Length..])![key], value)
             select item.Value,
         ];
-
-    /// <summary>Returns whether the set of a list names items, which the set of an atomic list never does.</summary>
-    public static bool HasItems(JsonNode? set) =>
-        set!.AsObject().Any(item => item.Key.StartsWith(ItemPrefix, StringComparison.Ordinal));
 }

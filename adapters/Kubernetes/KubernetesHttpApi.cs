@@ -126,9 +126,13 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
     public Task<KubeObject> ApplyAsync(KubeObject desired, ApplyOptions options, CancellationToken cancellationToken)
     {
         if (options.IsMergePatch)
-            return new MergePatcher(this).PatchAsync(desired, options, cancellationToken);
-        if (desired.Key.Type == ResourceType.Services && desired.ResourceVersion == Preconditions.CreateOnlyVersion)
-            return new ServiceCreator(this).CreateAsync(desired, options, cancellationToken);
+        {
+            // The server may serve the type in another version.
+            var patch = desired.ToNode();
+            patch.Remove("apiVersion");
+            return PatchAsync(desired.Key, patch, options, cancellationToken);
+        }
+
         return desired.Key.Type.Group == ResourceKinds.Group && options.Force
             ? new RemovingApplier(this).ApplyAsync(desired, options, cancellationToken)
             : ApplyOnceAsync(desired, options, cancellationToken);
@@ -256,7 +260,6 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
     {
         var isApply = mediaType == ApiRequest.ApplyPatch;
         var force = options.Force ? "true" : "false";
-        // Servers before 1.25 ignore fieldValidation.
         var suffix = subresource.WithQuery(
             ("fieldManager", options.FieldManager),
             ("force", isApply ? force : null),

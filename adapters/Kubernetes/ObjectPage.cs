@@ -12,18 +12,13 @@ internal sealed record ObjectPage(ImmutableArray<KubeObject> Items, string Resou
     {
         using var document = JsonDocument.Parse(body);
         var metadata = document.RootElement.GetProperty("metadata");
+        var items = document.RootElement.GetProperty("items").EnumerateArray();
         return new ObjectPage(
-            Items: ReadItems(type, document.RootElement),
+            Items: [.. items.Select(item => ListedObjects.Copy(type, item))],
             ReadString(metadata, "resourceVersion"),
             ReadString(metadata, "continue")
         );
     }
-
-    // Older API servers serialize an empty list as null.
-    private static ImmutableArray<KubeObject> ReadItems(ResourceType type, JsonElement list) =>
-        list.TryGetProperty("items", out var items) && items.ValueKind == JsonValueKind.Array
-            ? [.. items.EnumerateArray().Select(item => ListedObjects.Copy(type, item))]
-            : [];
 
     private static string ReadString(JsonElement owner, string name) =>
         owner.TryGetProperty(name, out var value) ? value.GetString() ?? "" : "";

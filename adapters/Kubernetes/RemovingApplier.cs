@@ -6,12 +6,11 @@ using GitOpsKafka.Platform.Ports;
 namespace GitOpsKafka.Adapters.Kubernetes;
 
 /// <summary>
-/// Applies a GitOpsKafka resource even if that removes or empties an optional object. Server-side apply alone cannot
-/// always do that. It leaves a null in place of an emptied object, which the schema rejects. Kubernetes 1.20 also does
-/// that for a removed object, or keeps the object with its defaults. Thread-safe.
+/// Applies a GitOpsKafka resource even if that empties an object or a list. Server-side apply alone leaves a null in
+/// place of an emptied object, which the schema rejects, and drops an emptied keyed list. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A merge patch then makes the whole change in one write. Removing the object in a separate write would create a state
+/// A merge patch then makes the whole change in one write. Removing the value in a separate write would create a state
 /// that no commit declares, and that the webhook may deny.
 /// </remarks>
 internal sealed class RemovingApplier(KubernetesHttpApi api)
@@ -24,7 +23,10 @@ internal sealed class RemovingApplier(KubernetesHttpApi api)
         CancellationToken cancellationToken
     )
     {
-        if (await NeedsPatchAsync(desired, options, cancellationToken))
+        if (
+            options.Live is { } live
+            && new FieldRemoval(live, desired, options.FieldManager) is { HasPatchedFields: true } or { EmptiesValue: true }
+        )
             return await PatchAndApplyAsync(desired, options, cancellationToken);
         try
         {
@@ -39,31 +41,6 @@ internal sealed class RemovingApplier(KubernetesHttpApi api)
     private static bool IsAboutNull(KubernetesApiException rejection) =>
         rejection.Status == HttpStatusCode.UnprocessableEntity
         && rejection.Message.Contains("Invalid value: \"null\"", StringComparison.Ordinal);
-
-    /// <summary>Uses a dry run, so that the behavior of the server decides instead of its version.</summary>
-    private async Task<bool> NeedsPatchAsync(
-        KubeObject desired,
-        ApplyOptions options,
-        CancellationToken cancellationToken
-    )
-    {
-        if (options.Live is not { } live)
-            return false;
-        var removal = new FieldRemoval(live, desired, options.FieldManager);
-        if (removal.HasPatchedFields || !removal.EmptiesObject)
-            return removal.HasPatchedFields;
-        try
-        {
-            return removal.IsIncompleteIn(
-                await api.ApplyOnceAsync(desired, options with { DryRun = true }, cancellationToken)
-            );
-        }
-        catch (KubernetesApiException rejection) when (rejection.IsRejection)
-        {
-            // The remainder of the object may be the cause. If it is not, the patch is rejected for the same reason.
-            return true;
-        }
-    }
 
     /// <returns>Null if the resource does not exist.</returns>
     private async Task<KubeObject?> PatchAsync(

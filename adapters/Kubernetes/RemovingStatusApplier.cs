@@ -7,8 +7,8 @@ namespace GitOpsKafka.Adapters.Kubernetes;
 
 /// <summary>
 /// Does for the status of a GitOpsKafka resource what <see cref="RemovingApplier"/> does for its manifest. Server-side
-/// apply leaves a null in place of an emptied map, and Kubernetes 1.20 also in place of a list. That version may also
-/// keep a removed field, or a part of a removed condition. One patch then replaces the status. Thread-safe.
+/// apply leaves a null in place of an emptied map, and keeps a removed field that an update owns. One patch then
+/// replaces the status. Thread-safe.
 /// </summary>
 /// <remarks>
 /// The patch owns the fields that it sets. That ownership stays, because the status subresource does not accept

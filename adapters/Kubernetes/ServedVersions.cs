@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Collections.Frozen;
 using System.Net;
 using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
@@ -9,8 +8,7 @@ namespace GitOpsKafka.Adapters.Kubernetes;
 
 /// <summary>
 /// Determines the version in which this server serves a type from <see cref="ApiVersions"/>. It uses discovery once,
-/// and again after the server returns 404 for the selected version. It never relies on the Kubernetes version, because
-/// distributions differ in what they serve. Thread-safe. Source:
+/// and again after the server returns 404 for the selected version. Thread-safe. Source:
 /// https://kubernetes.io/docs/concepts/overview/kubernetes-api/#discovery-api.
 /// </summary>
 internal sealed class ServedVersions(ApiClient client)
@@ -41,27 +39,10 @@ internal sealed class ServedVersions(ApiClient client)
         }
     }
 
-    private async Task<ResourceType> DiscoverAsync(ResourceType type, CancellationToken cancellationToken)
-    {
-        if (OptionalTypes.All.Contains(type))
-            return await DiscoverOptionalAsync(type, cancellationToken);
-        var request = new ApiRequest("get", HttpMethod.Get, type, $"apis/{type.Group}");
-        var served = await client.SendAsync(
-            request,
-            response =>
-                response.Status == HttpStatusCode.NotFound
-                    ? type
-                    : ApiVersions.Choose(type, ReadVersions(response.OrThrow())),
-            cancellationToken
-        );
-        _discovered[type] = served;
-        return served;
-    }
-
     /// <summary>
     /// The Gateway API has some types only in an alpha version, so the versions of its group do not help.
     /// </summary>
-    private async Task<ResourceType> DiscoverOptionalAsync(ResourceType type, CancellationToken cancellationToken)
+    private async Task<ResourceType> DiscoverAsync(ResourceType type, CancellationToken cancellationToken)
     {
         foreach (var candidate in ApiVersions.VersionsOf(type))
         {
@@ -82,13 +63,4 @@ internal sealed class ServedVersions(ApiClient client)
 
         return type;
     }
-
-    /// <summary>Reads the versions from an <c>APIGroup</c>.</summary>
-    private static FrozenSet<string> ReadVersions(ApiResponse response) =>
-        JsonElement
-            .Parse(response.Body)
-            .GetProperty("versions")
-            .EnumerateArray()
-            .Select(version => version.GetProperty("version").GetString()!)
-            .ToFrozenSet(StringComparer.Ordinal);
 }

@@ -10,9 +10,8 @@ namespace GitOpsKafka.Adapters.Kubernetes;
 /// the status. Not thread-safe.
 /// </summary>
 /// <remarks>
-/// Kubernetes 1.20 gives the default status to the client that created the resource without server-side apply, and
-/// extends that ownership to the fields that others write. A manager that owns more than the status therefore does not
-/// count as a writer of the status.
+/// A client that created or restored the resource can own fields of the status. A manager that owns more than the
+/// status therefore does not count as a writer of the status.
 /// </remarks>
 internal sealed class StatusRemoval
 {
@@ -78,7 +77,7 @@ internal sealed class StatusRemoval
 
     private void AddItems(JsonArray desired, JsonArray live, Owners owners, SchemaNode? schema)
     {
-        if (schema is not SchemaNode.List { Key: { } key } list || owners.IsAtomicList)
+        if (schema is not SchemaNode.List { Key: { } key } list)
         {
             RemovesFields |= live.Count > desired.Count;
             return;
@@ -102,7 +101,7 @@ internal sealed class StatusRemoval
         JsonNode? parts = live switch
         {
             JsonObject => new JsonObject(),
-            JsonArray when schema is SchemaNode.List { Key: not null } && !owners.IsAtomicList => new JsonArray(),
+            JsonArray when schema is SchemaNode.List { Key: not null } => new JsonArray(),
             _ => null,
         };
         if (parts is not null)
@@ -113,7 +112,7 @@ internal sealed class StatusRemoval
         return null;
     }
 
-    /// <summary>An updater shares a field with this manager only through the fault of Kubernetes 1.20.</summary>
+    /// <summary>The ownership of an updater does not keep a field that this manager has written and now omits.</summary>
     private bool IsReleased(Owners owners) =>
         owners.Appliers.Count == 0 && (owners.Own.Count > 0 || (_isMainWriter && owners.Updaters.Count == 0));
 
@@ -124,11 +123,6 @@ internal sealed class StatusRemoval
     /// <summary>The field sets that this manager and the other writers of the status have for one field.</summary>
     private sealed record Owners(List<JsonNode?> Own, List<JsonNode?> Appliers, List<JsonNode?> Updaters)
     {
-        /// <summary>Kubernetes 1.20 ignores the keys of lists in a kind that has an int-or-string field.</summary>
-        public bool IsAtomicList => All.Any() && !All.Any(FieldSets.HasItems);
-
-        private IEnumerable<JsonNode?> All => Own.Concat(Appliers).Concat(Updaters);
-
         public Owners Of(string name) => Narrow(sets => FieldSets.Descend(sets, name));
 
         public Owners OfItem(string key, JsonNode? value) => Narrow(sets => FieldSets.Select(sets, key, value));

@@ -12,7 +12,7 @@ namespace GitOpsKafka.Adapters.PortForwarding;
 /// </summary>
 internal sealed class PodStream(WebSocket socket, PodPort target) : Stream
 {
-    /// <summary>The WebSocket subprotocol, which every supported version of Kubernetes serves.</summary>
+    /// <summary>The WebSocket subprotocol.</summary>
     public const string Protocol = "v4.channel.k8s.io";
 
     private const byte DataChannel = 0;

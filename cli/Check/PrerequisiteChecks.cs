@@ -14,7 +14,7 @@ internal sealed partial class PrerequisiteChecks(LiveInstallation installation, 
 {
     private const int MaxListedPermissions = 5;
 
-    private static readonly Version OldestKubernetes = new(1, 20);
+    private static readonly Version OldestKubernetes = new(1, 34);
 
     private static readonly string[] InstallVerbs = ["get", "list", "create", "patch"];
 

@@ -40,7 +40,6 @@ internal abstract class StatusLoop(
 
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        // On Kubernetes 1.20, a write from an outdated cache would remove a block that was just reported.
         if (StatusOf(item.Live, item.Observed, status.Now) is { } desired)
             await status.WriteIfUnchangedAsync(item.Live, desired, cancellationToken);
         return LoopResult.Done;

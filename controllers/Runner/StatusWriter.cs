@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
@@ -113,7 +112,7 @@ internal sealed class StatusWriter(
     public Task WriteBlockOrConflictAsync(KubeObject live, BlockStatus block, CancellationToken cancellationToken) =>
         ApplyBlockAsync(live, block, live.ResourceVersion, cancellationToken);
 
-    private async Task<KubeObject> ApplyBlockAsync(
+    private Task<KubeObject> ApplyBlockAsync(
         KubeObject live,
         BlockStatus? block,
         string? resourceVersion,
@@ -125,23 +124,13 @@ internal sealed class StatusWriter(
             status[RemovalStatus.Field] = JsonSerializer.SerializeToNode(removal, ResourceJson.Options);
         if (block?.Approval is { } approval)
             status[NeededApproval.Field] = JsonSerializer.SerializeToNode(approval, ResourceJson.Options);
+        if (block?.Condition is { } condition)
+            status["conditions"] = new JsonArray(JsonSerializer.SerializeToNode(condition, ResourceJson.Options));
         var json = JsonSerializer.SerializeToElement(status);
-        if (!HasAtomicConditions(live))
-        {
-            json = WithBlock(json, block?.Condition);
-            return await ApplyAsync(live, json, MetadataKeys.BlockManager, resourceVersion, cancellationToken);
-        }
-
-        var whole = WithBlock(StatusWithoutBlock(live)!.Value, block?.Condition);
-        if (block?.Removal != Removals.Of(live) || block?.Approval != NeededApproval.Of(live))
-            live = await ApplyAsync(live, json, MetadataKeys.BlockManager, live.ResourceVersion, cancellationToken);
-        return await ApplyAsync(live, whole, MetadataKeys.StatusManager, live.ResourceVersion, cancellationToken);
+        return ApplyAsync(live, json, MetadataKeys.BlockManager, resourceVersion, cancellationToken);
     }
 
-    /// <summary>
-    /// Writes the condition that reports a rejected manifest, with its own field manager. Every supported version of
-    /// Kubernetes merges the conditions of the kinds that have it.
-    /// </summary>
+    /// <summary>Writes the condition that reports a rejected manifest, with its own field manager.</summary>
     /// <param name="rejection">The condition; null to remove it.</param>
     public Task WriteRejectionAsync(KubeObject live, Condition? rejection, CancellationToken cancellationToken)
     {
@@ -253,40 +242,7 @@ internal sealed class StatusWriter(
         if (StatusWithoutBlock(live) is { } liveStatus && JsonElement.DeepEquals(liveStatus, json))
             return live;
         var resourceVersion = isConditional ? live.ResourceVersion : null;
-        return live.IsConditionTrue(ReportedBlock.ConditionType)
-            ? await ApplyBesideBlockAsync(live, json, resourceVersion, cancellationToken)
-            : await ApplyAsync(live, json, MetadataKeys.StatusManager, resourceVersion, cancellationToken);
-    }
-
-    /// <summary>
-    /// Applies a status and leaves the block as it currently is. The end of the block is handled concurrently, so a
-    /// single write must have both. A second write would bring back a block whose removal had found nothing to remove.
-    /// </summary>
-    private async Task<KubeObject> ApplyBesideBlockAsync(
-        KubeObject live,
-        JsonElement status,
-        string? resourceVersion,
-        CancellationToken cancellationToken
-    )
-    {
-        for (var attempt = 1; ; attempt++)
-        {
-            // A cached resource lacks the managed fields of its status.
-            var current = await kubernetes.GetAsync(live.Key, cancellationToken);
-            if (current is null || !HasAtomicConditions(current))
-                return await ApplyAsync(live, status, MetadataKeys.StatusManager, resourceVersion, cancellationToken);
-            try
-            {
-                var whole = WithBlock(status, BlockOf(current));
-                var required = resourceVersion ?? current.ResourceVersion;
-                return await ApplyAsync(live, whole, MetadataKeys.StatusManager, required, cancellationToken);
-            }
-            catch (KubernetesApiException outdated)
-                when (outdated.IsConflict && resourceVersion is null && attempt < MaxAttempts)
-            {
-                // The caller did not request a precondition, so the next attempt reads the block again.
-            }
-        }
+        return await ApplyAsync(live, json, MetadataKeys.StatusManager, resourceVersion, cancellationToken);
     }
 
     private Task<KubeObject> ApplyAsync(
@@ -303,29 +259,6 @@ internal sealed class StatusWriter(
             desired["metadata"]!["resourceVersion"] = resourceVersion;
         var options = new ApplyOptions(manager) { Live = live };
         return kubernetes.ApplyStatusAsync(KubeObject.Of(live.Key.Type, desired), options, cancellationToken);
-    }
-
-    /// <summary>
-    /// Returns whether an apply replaces all conditions instead of merging them by type. Kubernetes 1.20 does that for a
-    /// kind with an int-or-string field, because it then ignores the schema. Each write must then contain all conditions.
-    /// </summary>
-    private static bool HasAtomicConditions(KubeObject live) =>
-        live.Status.Conditions.Any()
-        && ManagedFields
-            .Of(live)
-            .Any(entry => entry.At("fieldsV1", "f:status", "f:conditions")?.GetPropertyCount() == 0);
-
-    private static Condition? BlockOf(KubeObject live) =>
-        Conditions.Of(live).Find(condition => condition.Type == ReportedBlock.ConditionType);
-
-    private static JsonElement WithBlock(JsonElement status, Condition? block)
-    {
-        if (block is null)
-            return status;
-        var json = JsonObject.Create(status)!;
-        json["conditions"] ??= new JsonArray();
-        json["conditions"]!.AsArray().Add(JsonSerializer.SerializeToNode(block, ResourceJson.Options));
-        return JsonSerializer.SerializeToElement(json);
     }
 
     /// <summary>

@@ -52,21 +52,12 @@ internal sealed class WritePreflight(IKubernetesApi kubernetes)
         // The server would reject a change of the immutable fields under the existing name.
         if (isRecreated)
             probe["metadata"]!["name"] = $"{desired.Key.Name}--dry-run";
-        try
-        {
-            var response = await kubernetes.ApplyAsync(
-                KubeObject.Of(desired.Key.Type, probe),
-                new ApplyOptions(MetadataKeys.FieldManager, DryRun: true),
-                cancellationToken
-            );
-            return GatedFields.DescribeDropped(desired, response, live);
-        }
-        catch (KubernetesApiException failure)
-            when (GatedFields.DescribeUnknown(desired.Key, failure.Message) is { } message)
-        {
-            // The server responds with 500, which would otherwise be retried forever.
-            return message;
-        }
+        var response = await kubernetes.ApplyAsync(
+            KubeObject.Of(desired.Key.Type, probe),
+            new ApplyOptions(MetadataKeys.FieldManager, DryRun: true),
+            cancellationToken
+        );
+        return GatedFields.DescribeDropped(desired, response, live);
     }
 
     private static bool IsResource(KubeObject desired) => desired.Key.Type.Group == ResourceKinds.Group;

@@ -1775,7 +1775,7 @@ spec:
                           type: string
                           maxLength: 253
                         brokerNodePort:
-                          description: Node port of broker 0 of a nodeport listener. Each broker uses this port plus its ID. If omitted, Kubernetes assigns the ports. A new value restarts the brokers. If you remove it, the Services keep their ports, but Kubernetes 1.20 and 1.21 may assign new ones, which also restarts the brokers.
+                          description: Node port of broker 0 of a nodeport listener. Each broker uses this port plus its ID. If omitted, Kubernetes assigns the ports. A new value restarts the brokers. If you remove it, the Services keep their ports.
                           type: integer
                           format: int32
                           minimum: 1
@@ -2207,7 +2207,7 @@ spec:
                   type: object
                   properties:
                     delivery:
-                      description: Either InitContainer, which copies the files with the image's own cp command, or ImageVolume, which mounts the image and needs Kubernetes 1.35, or 1.33 with the feature gate ImageVolume. An image volume also needs support in the container runtime, and can be built FROM scratch.
+                      description: Either InitContainer, which copies the files with the image's own cp command, or ImageVolume, which mounts the image and needs Kubernetes 1.35, or 1.34 with the feature gate ImageVolume. An image volume also needs support in the container runtime, and can be built FROM scratch.
                       default: InitContainer
                       type: string
                       enum:

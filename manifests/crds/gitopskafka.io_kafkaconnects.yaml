@@ -319,7 +319,7 @@ spec:
                   type: object
                   properties:
                     delivery:
-                      description: Either InitContainer, which copies the files with the image's own cp command, or ImageVolume, which mounts the image and needs Kubernetes 1.35, or 1.33 with the feature gate ImageVolume. An image volume also needs support in the container runtime, and can be built FROM scratch.
+                      description: Either InitContainer, which copies the files with the image's own cp command, or ImageVolume, which mounts the image and needs Kubernetes 1.35, or 1.34 with the feature gate ImageVolume. An image volume also needs support in the container runtime, and can be built FROM scratch.
                       default: InitContainer
                       type: string
                       enum:

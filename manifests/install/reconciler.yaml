@@ -93,8 +93,6 @@ metadata:
   labels: {app.kubernetes.io/name: gitopskafka, app.kubernetes.io/component: reconciler}
 spec:
   selector: {app.kubernetes.io/name: gitopskafka, app.kubernetes.io/component: reconciler}
-  # Every port sets its protocol, because the protocol is part of the port's key and API servers before 1.22 do not
-  # default it in server-side apply.
   ports: [{name: http, port: 80, targetPort: http, protocol: TCP}]
 ---
 # The reconciler is a StatefulSet because it needs its own volume. The spool on that volume holds events until Kafka

@@ -2,7 +2,6 @@
 # they can break an existing installation. To add them to one, see docs/install.md#upgrade.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
-# Kubernetes 1.20 does not serve policy/v1.
 resources:
   - disruption-budgets.yaml
 # Each additional replica needs a volume of its own.

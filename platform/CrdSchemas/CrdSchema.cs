@@ -5,8 +5,7 @@ using System.Text.Json.Nodes;
 namespace GitOpsKafka.Platform.CrdSchemas;
 
 /// <summary>
-/// Converts a schema to a structural OpenAPI v3 schema. It uses only keywords that Kubernetes 1.20 and later interpret
-/// the same way. <see cref="CelSchema"/> adds the CEL rules. Source:
+/// Converts a schema to a structural OpenAPI v3 schema. <see cref="CelSchema"/> adds the CEL rules. Source:
 /// https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema.
 /// </summary>
 internal static class CrdSchema

@@ -160,7 +160,7 @@ public sealed record KafkaOperation
         return metadata;
     }
 
-    /// <summary>Kubernetes 1.20 reads an empty string in an apply as null, which the schema rejects.</summary>
+    /// <summary>A stored record omits its empty strings, and its spec must stay equal in every write.</summary>
     private static JsonObject WithoutEmptyStrings<T>(T part)
     {
         var json = JsonSerializer.SerializeToNode(part, ResourceJson.Options)!.AsObject();

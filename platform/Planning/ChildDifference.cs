@@ -32,8 +32,8 @@ internal sealed record ChildDifference(KubeObject Desired, KubeObject? Live, Imm
 
     /// <summary>
     /// Whether GitOpsKafka itself wrote one of the differing live values. A missing field does not count, because it
-    /// may have been removed or may be new in this release. The replica count does not count either: it is the same in
-    /// every release, and Kubernetes 1.20 does not record the field manager that scales an object.
+    /// may have been removed or may be new in this release. The replica count does not count either, because it is the
+    /// same in every release.
     /// </summary>
     public bool IsFromOwnApply =>
         Deltas.Any(delta =>

@@ -33,7 +33,6 @@ public sealed record TopicPolicy
     )]
     public bool RequireBackup { get; init; }
 
-    /// <remarks>This is no <see cref="Quantity"/>, because Kubernetes 1.20 mishandles int-or-string fields.</remarks>
     [Description("Maximum total of retention.bytes and segment.bytes over all replicas, such as 500Gi.")]
     public ConfigValue? StorageBudget { get; init; }
 }

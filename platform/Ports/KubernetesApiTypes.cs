@@ -43,8 +43,8 @@ public sealed record ApplyOptions(string FieldManager, bool Force = true, bool D
     public bool IsMergePatch { get; private init; }
 
     /// <summary>
-    /// The last known state of a GitOpsKafka resource, which may be outdated. If the apply removes a field from it,
-    /// the client checks that the API server can do that. Null by default.
+    /// The last known state of a GitOpsKafka resource, which may be outdated. It shows the client whether an apply
+    /// alone can remove the omitted fields. Null by default.
     /// </summary>
     public KubeObject? Live { get; init; }
 }

@@ -22,7 +22,7 @@ public sealed record PluginImage
     [DefaultValue(PluginDelivery.InitContainer)]
     [Description(
         "Either InitContainer, which copies the files with the image's own cp command, or ImageVolume, which "
-            + "mounts the image and needs Kubernetes 1.35, or 1.33 with the feature gate ImageVolume. An image volume "
+            + "mounts the image and needs Kubernetes 1.35, or 1.34 with the feature gate ImageVolume. An image volume "
             + "also needs support in the container runtime, and can be built FROM scratch."
     )]
     public PluginDelivery Delivery { get; init; }

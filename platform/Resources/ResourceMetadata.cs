@@ -9,9 +9,7 @@ public sealed record ResourceMetadata
 
     public string Namespace { get; init; } = "";
 
-    /// <summary>
-    /// The labels. Null is read as empty, because Kubernetes 1.20 leaves a null after the last label is removed.
-    /// </summary>
+    /// <summary>The labels. Null is read as empty, as in Kubernetes.</summary>
     [AllowNull]
     public IReadOnlyDictionary<string, string> Labels
     {

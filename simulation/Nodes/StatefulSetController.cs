@@ -31,10 +31,8 @@ internal sealed class StatefulSetController(SimulatedKubernetes api)
         {
             var revision = RevisionOf(statefulSet);
             AdoptOrphans(statefulSet);
-            // Kubernetes 1.20 also skips the status after an error.
-            if (!TryScale(statefulSet, revision))
-                continue;
-            RollingUpdate(statefulSet, revision);
+            if (TryScale(statefulSet, revision))
+                RollingUpdate(statefulSet, revision);
             ReportStatus(statefulSet, revision);
         }
     }

@@ -8,12 +8,11 @@ namespace GitOpsKafka.Benchmarks;
 internal sealed class BenchmarkApiServer : IAsyncDisposable
 {
     private readonly ControlPlane _controlPlane;
-    private readonly ModernApiServer? _modern;
     private readonly FakeKubelet _pods;
 
-    private BenchmarkApiServer(ControlPlane controlPlane, ModernApiServer? modern)
+    private BenchmarkApiServer(ControlPlane controlPlane)
     {
-        (_controlPlane, _modern) = (controlPlane, modern);
+        _controlPlane = controlPlane;
         _pods = FakeKubelet.Start(controlPlane.KubeconfigPath);
         Api = new KubernetesHttpApi(
             Options.Create(new KubernetesApiOptions { Kubeconfig = Kubeconfig }),
@@ -22,27 +21,19 @@ internal sealed class BenchmarkApiServer : IAsyncDisposable
         );
     }
 
-    public string Kubeconfig => _modern?.KubeconfigPath ?? _controlPlane.KubeconfigPath;
+    public string Kubeconfig => _controlPlane.KubeconfigPath;
 
-    public Kubectl Kubectl => _modern?.Kubectl ?? _controlPlane.Kubectl;
+    public Kubectl Kubectl => _controlPlane.Kubectl;
 
     public KubernetesHttpApi Api { get; }
 
-    public static string? GetSkipReason(BenchmarkOptions options) =>
-        TestDependencies.Current.ControllersSkipReason
-        ?? (options.IsModern ? TestDependencies.Current.ModernApiServerSkipReason : null);
-
     public static async Task<BenchmarkApiServer> StartAsync(
-        BenchmarkOptions options,
         CancellationToken cancellationToken,
         params string[] namespaces
     )
     {
         var controlPlane = await ControlPlane.StartAsync(cancellationToken);
-        var server = new BenchmarkApiServer(
-            controlPlane,
-            options.IsModern ? await ModernApiServer.StartBehindAsync(controlPlane, cancellationToken) : null
-        );
+        var server = new BenchmarkApiServer(controlPlane);
         (
             await server.Kubectl.RunAsync(
                 cancellationToken,
@@ -67,8 +58,6 @@ internal sealed class BenchmarkApiServer : IAsyncDisposable
     {
         Api.Dispose();
         await _pods.DisposeAsync();
-        if (_modern is not null)
-            await _modern.DisposeAsync();
         await _controlPlane.DisposeAsync();
     }
 }

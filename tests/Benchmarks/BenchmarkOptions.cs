@@ -5,10 +5,9 @@ namespace GitOpsKafka.Benchmarks;
 /// <param name="Runs">
 /// How often to repeat a measurement that takes seconds, at least 1. The report shows the median. The default is 3.
 /// </param>
-/// <param name="IsModern">Whether the modern API server serves the custom resources instead of the old one.</param>
-internal sealed record BenchmarkOptions(int Count, int Runs, bool IsModern)
+internal sealed record BenchmarkOptions(int Count, int Runs)
 {
-    public const string Usage = "--count N, --runs N, --only STAGE, --modern";
+    public const string Usage = "--count N, --runs N, --only STAGE";
 
     /// <summary>The only stage to run, for a benchmark that has stages. Null runs all of them.</summary>
     public string? Stage { get; init; }
@@ -17,19 +16,18 @@ internal sealed record BenchmarkOptions(int Count, int Runs, bool IsModern)
 
     /// <summary>Returns the options as command-line arguments.</summary>
     public override string ToString() =>
-        $"--count {Count} --runs {Runs}{(Stage is null ? "" : $" --only {Stage}")}{(IsModern ? " --modern" : "")}";
+        $"--count {Count} --runs {Runs}{(Stage is null ? "" : $" --only {Stage}")}";
 
     /// <summary>Parses the command-line arguments.</summary>
     /// <returns>The options, or null if an argument is unknown or invalid.</returns>
     public static BenchmarkOptions? Parse(IReadOnlyList<string> args)
     {
-        var options = new BenchmarkOptions(1_000, 3, IsModern: false);
+        var options = new BenchmarkOptions(1_000, 3);
         for (var i = 0; i < args.Count; i++)
         {
             BenchmarkOptions? next = args[i] switch
             {
                 "--only" => ++i < args.Count ? options with { Stage = args[i] } : null,
-                "--modern" => options with { IsModern = true },
                 "--count" => ParsePositive(args, ++i) is { } count ? options with { Count = count } : null,
                 "--runs" => ParsePositive(args, ++i) is { } runs ? options with { Runs = runs } : null,
                 _ => null,

@@ -28,11 +28,11 @@ internal sealed class NoOpBenchmark : Benchmark
     public override string Purpose => "a reconciliation that finds nothing to do, compared with kubectl diff";
 
     public override string? GetSkipReason(BenchmarkOptions options) =>
-        BenchmarkApiServer.GetSkipReason(options) ?? TestDependencies.Current.GitHttpsSkipReason;
+        TestDependencies.Current.ControllersSkipReason ?? TestDependencies.Current.GitHttpsSkipReason;
 
     public override async Task RunAsync(BenchmarkOptions options, Report report, CancellationToken cancellationToken)
     {
-        await using var apiServer = await BenchmarkApiServer.StartAsync(options, cancellationToken, Workload.Namespace);
+        await using var apiServer = await BenchmarkApiServer.StartAsync(cancellationToken, Workload.Namespace);
         await using var git = await GitServer.StartAsync(cancellationToken);
         using var folder = new TempFolder("bench-noop");
         using var source = await CreateSourceAsync(git, folder, Workload.Files(options.Count), cancellationToken);

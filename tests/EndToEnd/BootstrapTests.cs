@@ -40,7 +40,7 @@ public sealed class BootstrapTests(ITestOutputHelper output)
     public Task Bootstrap_reaches_the_first_topic_and_a_second_run_changes_nothing() =>
         EmptyCluster.RunAsync(output, async cluster =>
         {
-            Skip.IfNot(cluster.Git.HasHttps, TestDependencies.WithNodes.GitHttpsSkipReason);
+            Skip.IfNot(cluster.Git.HasHttps, TestDependencies.Current.GitHttpsSkipReason);
             await cluster.KubectlAsync("create", "namespace", "streaming");
             var commit = await cluster.PushAsync("kafka/orders.yaml", Manifests);
             await File.WriteAllTextAsync(Path.Combine(cluster.Home, "token"), GitServer.Password);

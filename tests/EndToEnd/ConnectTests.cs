@@ -32,7 +32,7 @@ public sealed class ConnectTests(RealPlatform platform, ITestOutputHelper output
     {
         if (platform.SkipReason is not null || !platform.Cluster.IsLocal)
             return;
-        var libs = Path.Combine(TestDependencies.WithNodes.Kafka(Version).Home, "libs");
+        var libs = Path.Combine(TestDependencies.Current.Kafka(Version).Home, "libs");
         var plugin = await File.ReadAllBytesAsync(Path.Combine(libs, $"connect-file-{Version}.jar"), None);
         _pluginServer = new FileServer(plugin, platform.Cluster.Host);
         _pluginSha512 = Convert.ToHexStringLower(SHA512.HashData(plugin));

@@ -153,7 +153,7 @@ public sealed class ConsoleTests(ITestOutputHelper output)
             $"--cache-dir={Path.Combine(cluster.Home, "kubectl")}",
         ];
         var logFile = Path.Combine(cluster.Home, "port-forward.log");
-        var process = ChildProcess.Start("port-forward", TestDependencies.WithNodes.Kubectl!, arguments, logFile);
+        var process = ChildProcess.Start("port-forward", TestDependencies.Current.Kubectl!, arguments, logFile);
         await process.WaitUntilAsync(
             _ => Task.FromResult(process.ReadLogTail().Contains("Forwarding from", StringComparison.Ordinal)),
             TimeSpan.FromMinutes(1),

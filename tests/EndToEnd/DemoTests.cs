@@ -18,10 +18,10 @@ public sealed class DemoTests(RealPlatform platform, ITestOutputHelper output)
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);
         Skip.If(
-            TestDependencies.WithNodes.KafkaVersionSkipReason("4.2.1") is not null,
-            TestDependencies.WithNodes.KafkaVersionSkipReason("4.2.1")
+            TestDependencies.Current.KafkaVersionSkipReason("4.2.1") is not null,
+            TestDependencies.Current.KafkaVersionSkipReason("4.2.1")
         );
-        await platform.Cluster.LoadKafkaImageAsync(TestDependencies.WithNodes.Kafka("4.2.1"), None);
+        await platform.Cluster.LoadKafkaImageAsync(TestDependencies.Current.Kafka("4.2.1"), None);
         var volumes = await ListVolumesAsync();
 
         await platform.RunWithoutProductAsync(async () =>

@@ -151,17 +151,12 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
     private async Task AssertLeftoversAreDeletedAsync()
     {
         var uid = await KubectlAsync("get", "kafkacluster", "trial", "--output", "jsonpath={.metadata.uid}");
-        var policyVersion = (await platform.Cluster.Kubectl.GetAsync(None, "api-versions"))
-            .Split('\n')
-            .Contains("policy/v1")
-            ? "policy/v1"
-            : "policy/v1beta1";
         var leftovers = new[]
         {
             ("v1", "ConfigMap", "data: {}"),
             ("v1", "ServiceAccount", "secrets: []"),
             ("networking.k8s.io/v1", "NetworkPolicy", "spec: {podSelector: {matchLabels: {app: left}}}"),
-            (policyVersion, "PodDisruptionBudget", "spec: {minAvailable: 0, selector: {matchLabels: {app: left}}}"),
+            ("policy/v1", "PodDisruptionBudget", "spec: {minAvailable: 0, selector: {matchLabels: {app: left}}}"),
         };
         (
             await platform.Cluster.Kubectl.ApplyAsync(

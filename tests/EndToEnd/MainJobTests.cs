@@ -93,9 +93,9 @@ public sealed class MainJobTests(ITestOutputHelper output)
 
     private async Task<ClientConfig> InstallAsync(EmptyCluster cluster)
     {
-        var skipReason = TestDependencies.WithNodes.KafkaVersionSkipReason(OldVersion);
+        var skipReason = TestDependencies.Current.KafkaVersionSkipReason(OldVersion);
         Skip.If(skipReason is not null, skipReason);
-        await cluster.Nodes.LoadKafkaImageAsync(TestDependencies.WithNodes.Kafka(OldVersion), default);
+        await cluster.Nodes.LoadKafkaImageAsync(TestDependencies.Current.Kafka(OldVersion), default);
         await cluster.KubectlAsync("create", "namespace", Namespace);
         (await cluster.RunCliAsync("init", cluster.WorkingCopy.Folder, "--ci=none")).EnsureSuccess();
         await File.AppendAllTextAsync(FindFile(cluster, "KafkaUser"), LoadAcls);

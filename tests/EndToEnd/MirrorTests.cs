@@ -35,11 +35,11 @@ public sealed class MirrorTests(RealPlatform platform, ITestOutputHelper output)
     [SkippableFact]
     public async Task Consumer_group_moves_from_an_external_cluster_under_load_and_loses_no_record()
     {
-        var skipReason = platform.SkipReason ?? TestDependencies.WithNodes.KafkaVersionSkipReason(SourceVersion);
+        var skipReason = platform.SkipReason ?? TestDependencies.Current.KafkaVersionSkipReason(SourceVersion);
         Skip.If(skipReason is not null, skipReason);
         Skip.IfNot(platform.Cluster.IsLocal, $"The pods of {NodeCluster.KubeconfigVariable} cannot reach the source.");
         var previousPods = (await platform.Pods.GetUidsAsync()).Keys;
-        var kafka = TestDependencies.WithNodes.Kafka(SourceVersion);
+        var kafka = TestDependencies.Current.Kafka(SourceVersion);
         await using var legacy = await LegacyKafka.StartAsync(kafka, platform.Cluster.Host);
         await platform.Kubernetes.CoreV1.CreateNamespacedSecretAsync(Login(legacy, LegacyKafka.Users[0]), Namespace);
         var files = new Dictionary<string, string?>

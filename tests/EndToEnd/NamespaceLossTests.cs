@@ -48,7 +48,7 @@ public sealed class NamespaceLossTests(ITestOutputHelper output)
     [SkippableFact]
     public Task Deleted_namespace_is_a_finding_and_an_alert_within_two_minutes()
     {
-        var skipReason = TestDependencies.WithNodes.PrometheusSkipReason;
+        var skipReason = TestDependencies.Current.PrometheusSkipReason;
         Skip.If(skipReason is not null, skipReason);
         return EmptyCluster.RunAsync(output, async cluster =>
         {

@@ -48,7 +48,7 @@ public sealed class PrometheusTests(ITestOutputHelper output)
     [SkippableFact]
     public Task Every_dashboard_query_has_data_and_the_lag_equals_that_of_the_Kafka_tool()
     {
-        var dependencies = TestDependencies.WithNodes;
+        var dependencies = TestDependencies.Current;
         var skipReason = dependencies.PrometheusSkipReason ?? dependencies.JmxExporterSkipReason;
         Skip.If(skipReason is not null, skipReason);
         return EmptyCluster.RunAsync(output, async cluster =>

@@ -35,13 +35,13 @@ public sealed class RealRepositoryTests(RealPlatform platform, ITestOutputHelper
     public async Task Push_to_Gitea_provisions_a_cluster_that_a_client_can_use()
     {
         var reason = platform.SkipReason
-            ?? TestDependencies.WithNodes.GiteaSkipReason
-            ?? TestDependencies.WithNodes.RenderToolsSkipReason;
+            ?? TestDependencies.Current.GiteaSkipReason
+            ?? TestDependencies.Current.RenderToolsSkipReason;
         Skip.If(reason is not null, reason);
         var started = Stopwatch.GetTimestamp();
         // GitOpsKafka skips the Namespace and the SealedSecret of the repository. Another tool applies those.
         await platform.Namespaces.CreateAsync(Name);
-        await using var gitea = await GiteaServer.StartAsync(TestDependencies.WithNodes, None);
+        await using var gitea = await GiteaServer.StartAsync(TestDependencies.Current, None);
         var workingCopy = await gitea.CreateRepositoryAsync(Name, None);
         try
         {

@@ -71,7 +71,7 @@ public sealed class RecoveryTests(RealPlatform platform, ITestOutputHelper outpu
     [SkippableFact]
     public async Task Lost_records_are_recovered_while_the_clients_keep_running()
     {
-        var skipReason = platform.SkipReason ?? TestDependencies.WithNodes.SeaweedSkipReason;
+        var skipReason = platform.SkipReason ?? TestDependencies.Current.SeaweedSkipReason;
         Skip.If(skipReason is not null, skipReason);
         Skip.IfNot(platform.Cluster.IsLocal, $"The nodes of {NodeCluster.KubeconfigVariable} do not have the image.");
         try
@@ -122,7 +122,7 @@ public sealed class RecoveryTests(RealPlatform platform, ITestOutputHelper outpu
         var address = System.Net.IPAddress.Parse(platform.Cluster.Host);
         // The store takes a while to start, but needs no CPU for that.
         var loading = ProductImage.LoadAsync(platform.Cluster);
-        _store = await SeaweedServer.StartAsync(TestDependencies.WithNodes, address, None);
+        _store = await SeaweedServer.StartAsync(TestDependencies.Current, address, None);
         await loading;
         await KubectlAsync("apply", "--filename", RepositoryManifest);
         await platform.Namespaces.CreateAsync(Namespace);

@@ -40,7 +40,7 @@ public sealed class VersionTests(RealPlatform platform, ITestOutputHelper output
         if (
             platform.SkipReason is null
             && platform.Cluster.IsLocal
-            && TestDependencies.WithNodes.JmxExporterJar is { } jar
+            && TestDependencies.Current.JmxExporterJar is { } jar
         )
             _exporter = new FileServer(await System.IO.File.ReadAllBytesAsync(jar, None), platform.Cluster.Host);
     }
@@ -140,11 +140,11 @@ public sealed class VersionTests(RealPlatform platform, ITestOutputHelper output
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);
         Skip.If(
-            TestDependencies.WithNodes.KafkaVersionSkipReason(version) is not null,
-            TestDependencies.WithNodes.KafkaVersionSkipReason(version)
+            TestDependencies.Current.KafkaVersionSkipReason(version) is not null,
+            TestDependencies.Current.KafkaVersionSkipReason(version)
         );
-        Skip.If(platform.Cluster.IsLocal && _exporter is null, TestDependencies.WithNodes.JmxExporterSkipReason);
-        await platform.Cluster.LoadKafkaImageAsync(TestDependencies.WithNodes.Kafka(version), None);
+        Skip.If(platform.Cluster.IsLocal && _exporter is null, TestDependencies.Current.JmxExporterSkipReason);
+        await platform.Cluster.LoadKafkaImageAsync(TestDependencies.Current.Kafka(version), None);
         await platform.Namespaces.CreateAsync(Namespace);
         var name = $"{quorum}-{version.Replace('.', '-')}";
         try

@@ -11,7 +11,9 @@ namespace GitOpsKafka.Tests.Integration;
 /// <summary>
 /// Tests what kubectl reports for invalid configuration. Every method of writing an object must go through the webhook.
 /// </summary>
-public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+[Trait("Category", "MainPath")]
+public sealed class AdmissionTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const string CleanupPolicyError =
         "spec.config[cleanup.policy]: Unsupported value: \"sometimes\": supported values";
@@ -487,12 +489,3 @@ public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper ou
         public string? Editor { get; init; }
     }
 }
-
-[Collection(OldServerCollection.Name)]
-[Trait("Category", "MainPath")]
-public sealed class OldServerAdmissionTests(OldServerPlatform platform, ITestOutputHelper output)
-    : AdmissionTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-public sealed class ModernServerAdmissionTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : AdmissionTests(platform, output);

@@ -17,8 +17,8 @@ namespace GitOpsKafka.Tests.Integration;
 /// A real worker signs an event topic of its own. The test then replaces that topic, as a Kafka administrator could,
 /// and runs <c>audit verify</c> with only a kubeconfig.
 /// </summary>
-[Collection(OldServerCollection.Name)]
-public sealed class AuditCheckpointTests(OldServerPlatform platform)
+[Collection(LivePlatformCollection.Name)]
+public sealed class AuditCheckpointTests(LivePlatform platform)
 {
     private const string Namespace = "audited";
     private const string Topic = "audited.changes";

@@ -121,8 +121,7 @@ public sealed class AutoscalerExampleTests
     [Trait("Category", "Soak")]
     public async Task Kubernetes_scales_brokers_and_Connect_workers_with_the_examples()
     {
-        var dependencies = TestDependencies.Current.Modern;
-        Skip.IfNot(dependencies.HasModernKubernetes, "autoscaling/v2 requires a current Kubernetes version");
+        var dependencies = TestDependencies.Current;
         Skip.If(dependencies.ControllersSkipReason is not null, dependencies.ControllersSkipReason);
         await using var plane = await ControlPlane.StartAsync(None, dependencies);
         using var client = plane.CreateClient();

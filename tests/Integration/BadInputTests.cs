@@ -12,7 +12,8 @@ namespace GitOpsKafka.Tests.Integration;
 /// Tests invalid or malicious repository contents with a dedicated reconciler. Each error must be reported with its
 /// position, nothing may change, and the next valid commit must recover.
 /// </summary>
-public abstract class BadInputTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class BadInputTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const string ValidCluster = """
         apiVersion: gitopskafka.io/v1alpha1
@@ -304,12 +305,3 @@ public abstract class BadInputTests(LivePlatform platform, ITestOutputHelper out
         public ValueTask DisposeAsync() => _reconciler?.DisposeAsync() ?? ValueTask.CompletedTask;
     }
 }
-
-[Collection(OldServerCollection.Name)]
-public sealed class OldServerBadInputTests(OldServerPlatform platform, ITestOutputHelper output)
-    : BadInputTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerBadInputTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : BadInputTests(platform, output);

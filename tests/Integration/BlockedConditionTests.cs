@@ -11,8 +11,7 @@ using Microsoft.Extensions.Options;
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>
-/// Kubernetes 1.20 replaces all conditions of a KafkaUser with each apply. A worker handles the end of a block
-/// concurrently with the change that was blocked, so both write those conditions.
+/// A worker handles the end of a block concurrently with the change that was blocked, so both write the conditions.
 /// </summary>
 public sealed class BlockedConditionTests
 {

@@ -8,7 +8,9 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Tests the life cycle of a cluster and of a topic when every change comes from a commit.</summary>
-public abstract class ChangeTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+[Trait("Category", "MainPath")]
+public sealed class ChangeTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     [SkippableFact]
     public Task Commits_scale_out_reconfigure_and_upgrade_a_cluster() =>
@@ -256,12 +258,3 @@ public abstract class ChangeTests(LivePlatform platform, ITestOutputHelper outpu
                 StringComparison.Ordinal
             );
 }
-
-[Collection(OldServerCollection.Name)]
-[Trait("Category", "MainPath")]
-public sealed class OldServerChangeTests(OldServerPlatform platform, ITestOutputHelper output)
-    : ChangeTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-public sealed class ModernServerChangeTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : ChangeTests(platform, output);

@@ -6,8 +6,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Tests the commit statuses of a GitSource on a real Gitea.</summary>
-[Collection(OldServerCollection.Name)]
-public sealed class CommitStatusTests(OldServerPlatform platform, ITestOutputHelper output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class CommitStatusTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     /// <summary>The name of the repository, the GitSource, its Secret and the KafkaCluster.</summary>

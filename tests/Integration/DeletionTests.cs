@@ -11,7 +11,9 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Tests the deletion of clusters by commit and with kubectl, and deletion protection.</summary>
-public abstract class DeletionTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+[Trait("Category", "MainPath")]
+public sealed class DeletionTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     [SkippableFact]
     public Task Cluster_deleted_by_commit_leaves_only_its_retained_pvcs() =>
@@ -269,13 +271,3 @@ public abstract class DeletionTests(LivePlatform platform, ITestOutputHelper out
 
             """;
 }
-
-[Collection(OldServerCollection.Name)]
-[Trait("Category", "MainPath")]
-public sealed class OldServerDeletionTests(OldServerPlatform platform, ITestOutputHelper output)
-    : DeletionTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerDeletionTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : DeletionTests(platform, output);

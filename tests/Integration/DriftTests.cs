@@ -14,7 +14,9 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Tests that changes made outside Git are reported as drift and reverted.</summary>
-public abstract class DriftTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+[Trait("Category", "MainPath")]
+public sealed class DriftTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     [SkippableFact]
     public Task Manual_changes_are_reported_and_reverted() =>
@@ -478,13 +480,3 @@ public abstract class DriftTests(LivePlatform platform, ITestOutputHelper output
                 + $"{string.Join("; ", drift.Deltas.Select(delta => delta.ToString() is { Length: > 90 } text ? text[..90] + "…" : delta.ToString()))}"
         );
 }
-
-[Collection(OldServerCollection.Name)]
-[Trait("Category", "MainPath")]
-public sealed class OldServerDriftTests(OldServerPlatform platform, ITestOutputHelper output)
-    : DriftTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerDriftTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : DriftTests(platform, output);

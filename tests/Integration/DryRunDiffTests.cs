@@ -20,7 +20,9 @@ namespace GitOpsKafka.Tests.Integration;
 /// server-side apply changes nothing. The test changes and omits every rendered field, and also lets another field
 /// manager change the object.
 /// </summary>
-public abstract class DryRunDiffTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+[Trait("Category", "Soak")]
+public sealed class DryRunDiffTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private static readonly ApplyOptions WorkerApply = new(MetadataKeys.FieldManager);
     private static readonly ApplyOptions DryRun = new(MetadataKeys.FieldManager, DryRun: true);
@@ -82,24 +84,8 @@ public abstract class DryRunDiffTests(LivePlatform platform, ITestOutputHelper o
         await Platform.Api.ApplyAsync(topic, WorkerApply, default);
         var rendered = ClusterRenderer.Render(ResourceJson.Read<KafkaCluster>(live.Json), live.Uid);
         foreach (var child in rendered)
-            await CreateObjectsAsync(child);
+            await Platform.Api.ApplyAsync(child, WorkerApply, default);
         return [cluster, topic, user, .. rendered];
-    }
-
-    /// <summary>
-    /// Applies an object that the worker creates concurrently. For the later of two concurrent applies, Kubernetes 1.20
-    /// reports that the Service already exists instead of updating it.
-    /// </summary>
-    private async Task CreateObjectsAsync(KubeObject child)
-    {
-        try
-        {
-            await Platform.Api.ApplyAsync(child, WorkerApply, default);
-        }
-        catch (KubernetesApiException exists) when (exists.Reason == "AlreadyExists")
-        {
-            await Platform.Api.ApplyAsync(child, WorkerApply, default);
-        }
     }
 
     /// <summary>
@@ -192,8 +178,7 @@ public abstract class DryRunDiffTests(LivePlatform platform, ITestOutputHelper o
     {
         await Platform.Api.ApplyAsync(KubeObject.Of(desired.Key.Type, foreign), new ApplyOptions("auditor"), default);
         await CompareAsync(desired, desired, description, results);
-        // Reapply the desired object first, because Kubernetes 1.20 leaves a null when the last field of a map is
-        // released.
+        // Reapply the desired object first, because Kubernetes leaves a null when the last field of a map is released.
         await Platform.Api.ApplyAsync(desired, WorkerApply, default);
         await Platform.Api.ApplyAsync(
             KubeObject.Of(desired.Key.Type, PartialObject(desired, "{}")),
@@ -394,13 +379,3 @@ public abstract class DryRunDiffTests(LivePlatform platform, ITestOutputHelper o
         }
     }
 }
-
-[Collection(OldServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class OldServerDryRunDiffTests(OldServerPlatform platform, ITestOutputHelper output)
-    : DryRunDiffTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerDryRunDiffTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : DryRunDiffTests(platform, output);

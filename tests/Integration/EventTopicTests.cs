@@ -14,7 +14,8 @@ namespace GitOpsKafka.Tests.Integration;
 /// Tests the event topic as external consumers see it: its configuration, and whether other programs can read its
 /// records.
 /// </summary>
-public abstract class EventTopicTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class EventTopicTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const string EventTopic = "gitopskafka.changes";
 
@@ -194,12 +195,3 @@ public abstract class EventTopicTests(LivePlatform platform, ITestOutputHelper o
         );
     }
 }
-
-[Collection(OldServerCollection.Name)]
-public sealed class OldServerEventTopicTests(OldServerPlatform platform, ITestOutputHelper output)
-    : EventTopicTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerEventTopicTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : EventTopicTests(platform, output);

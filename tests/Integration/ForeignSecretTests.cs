@@ -8,7 +8,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Strimzi's Secrets have the same names as ours. The API server and its garbage collector are real.</summary>
-public abstract class ForeignSecretTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class ForeignSecretTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(90);
 
@@ -147,12 +148,3 @@ public abstract class ForeignSecretTests(LivePlatform platform, ITestOutputHelpe
         );
     }
 }
-
-[Collection(OldServerCollection.Name)]
-public sealed class OldServerForeignSecretTests(OldServerPlatform platform, ITestOutputHelper output)
-    : ForeignSecretTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerForeignSecretTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : ForeignSecretTests(platform, output);

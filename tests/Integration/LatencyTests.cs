@@ -10,7 +10,9 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Measures the time from a push to its event and to the updated StatefulSet.</summary>
-public abstract class LatencyTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+[Trait("Category", "Soak")]
+public sealed class LatencyTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private static int ClusterCount => Campaign.IsSoak ? 10 : 3;
 
@@ -215,13 +217,3 @@ public abstract class LatencyTests(LivePlatform platform, ITestOutputHelper outp
         long Scaled
     );
 }
-
-[Collection(OldServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class OldServerLatencyTests(OldServerPlatform platform, ITestOutputHelper output)
-    : LatencyTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerLatencyTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : LatencyTests(platform, output);

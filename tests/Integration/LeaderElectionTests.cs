@@ -12,7 +12,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Tests that real API servers create, renew and hand over a Lease as the simulated one does.</summary>
-public abstract class LeaderElectionTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class LeaderElectionTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const string LeaseName = "gitopskafka-handover";
 
@@ -92,11 +93,3 @@ public abstract class LeaderElectionTests(LivePlatform platform, ITestOutputHelp
         }
     }
 }
-
-[Collection(OldServerCollection.Name)]
-public sealed class OldServerLeaderElectionTests(OldServerPlatform platform, ITestOutputHelper output)
-    : LeaderElectionTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-public sealed class ModernServerLeaderElectionTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : LeaderElectionTests(platform, output);

@@ -8,7 +8,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>A real API server passes the StatefulSets of a cluster through a mutating webhook.</summary>
-public abstract class MutatingAdmissionTests(LivePlatform platform, ITestOutputHelper output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class MutatingAdmissionTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const string Name = "mirrored";
@@ -162,12 +163,3 @@ public abstract class MutatingAdmissionTests(LivePlatform platform, ITestOutputH
         return pods.Items.Select(pod => pod.Uid).ToHashSet(StringComparer.Ordinal);
     }
 }
-
-[Collection(OldServerCollection.Name)]
-public sealed class OldServerMutatingAdmissionTests(OldServerPlatform platform, ITestOutputHelper output)
-    : MutatingAdmissionTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerMutatingAdmissionTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : MutatingAdmissionTests(platform, output);

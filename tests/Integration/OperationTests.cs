@@ -9,8 +9,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Runs <c>reconcile</c>, <c>suspend</c>, <c>resume</c> and <c>status</c> with only a kubeconfig.</summary>
-[Collection(OldServerCollection.Name)]
-public sealed class OperationTests(OldServerPlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class OperationTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const string Name = "refunds.v1";
     private const string Topic = $"KafkaTopic/streaming/{Name}";

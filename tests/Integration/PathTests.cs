@@ -7,7 +7,9 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Tests the whole path from a commit to a changed cluster on real servers.</summary>
-public abstract class PathTests(LivePlatform platform, ITestOutputHelper output)
+[Collection(LivePlatformCollection.Name)]
+[Trait("Category", "MainPath")]
+public sealed class PathTests(LivePlatform platform, ITestOutputHelper output)
 {
     [SkippableFact]
     public async Task Pushed_cluster_and_topic_become_ready_and_are_recorded_in_the_audit_log()
@@ -57,8 +59,7 @@ public abstract class PathTests(LivePlatform platform, ITestOutputHelper output)
         Assert.True(report.IsIntact, string.Join('\n', report.Findings.Select(finding => finding.Describe())));
         var projection = await platform.AuditLog.ReadProjectionAsync();
         Assert.Empty(projection.Open);
-        if (platform.Collector is { } collector)
-            await AssertPushIsTracedAsync(collector);
+        await AssertPushIsTracedAsync(platform.Collector);
     }
 
     /// <summary>Pushes another topic, and follows its trace through both processes.</summary>
@@ -115,12 +116,3 @@ public abstract class PathTests(LivePlatform platform, ITestOutputHelper output)
                 );
     }
 }
-
-[Collection(OldServerCollection.Name)]
-[Trait("Category", "MainPath")]
-public sealed class OldServerPathTests(OldServerPlatform platform, ITestOutputHelper output)
-    : PathTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-public sealed class ModernServerPathTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : PathTests(platform, output);

@@ -6,8 +6,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Tests the processes as their operators use them: help, option errors, endpoints and shutdown.</summary>
-[Collection(ModernServerCollection.Name)]
-public sealed class ProcessTests(ModernServerPlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class ProcessTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     [Theory]
     [InlineData("reconciler", "--repository", "Bus__BootstrapServers|Git__Url")]

@@ -8,7 +8,8 @@ namespace GitOpsKafka.Tests.Integration;
 /// <summary>
 /// Tests that no write fails while two webhook replicas are replaced one at a time, as in a Deployment rollout.
 /// </summary>
-public abstract class RestartTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class RestartTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     /// <summary>
     /// The delay until Kubernetes removes a terminating pod from the endpoints that API servers use. The pod drains
@@ -85,12 +86,3 @@ public abstract class RestartTests(LivePlatform platform, ITestOutputHelper outp
         }
     }
 }
-
-[Collection(OldServerCollection.Name)]
-public sealed class OldServerRestartTests(OldServerPlatform platform, ITestOutputHelper output)
-    : RestartTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerRestartTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : RestartTests(platform, output);

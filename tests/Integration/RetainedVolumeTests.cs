@@ -8,8 +8,8 @@ namespace GitOpsKafka.Tests.Integration;
 /// <summary>
 /// Tests what outlives a cluster and its namespace, with the real garbage collector and PersistentVolume controller.
 /// </summary>
-[Collection(OldServerCollection.Name)]
-public sealed partial class RetainedVolumeTests(OldServerPlatform platform, ITestOutputHelper output)
+[Collection(LivePlatformCollection.Name)]
+public sealed partial class RetainedVolumeTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const string Namespace = "depot";

@@ -11,7 +11,8 @@ namespace GitOpsKafka.Tests.Integration;
 /// <summary>
 /// Tests that a real API server keeps trusting the webhook while the webhook rotates its self-managed certificates.
 /// </summary>
-public abstract class RotationTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class RotationTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     /// <summary>The number of rotations. Each rotation takes a few seconds.</summary>
     private static int Rotations => Campaign.IsSoak ? 20 : 2;
@@ -113,12 +114,3 @@ public abstract class RotationTests(LivePlatform platform, ITestOutputHelper out
         return [.. bundles.SelectMany(bundle => Certificate.ReadAll(bundle)).Distinct()];
     }
 }
-
-[Collection(OldServerCollection.Name)]
-public sealed class OldServerRotationTests(OldServerPlatform platform, ITestOutputHelper output)
-    : RotationTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerRotationTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : RotationTests(platform, output);

@@ -9,7 +9,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Tests a second, password-protected repository that the first repository declares as a GitSource.</summary>
-public abstract class SourceTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class SourceTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const string Team = "cards-team";
 
@@ -105,12 +106,3 @@ public abstract class SourceTests(LivePlatform platform, ITestOutputHelper outpu
             TimeSpan.FromSeconds(60)
         );
 }
-
-[Collection(OldServerCollection.Name)]
-public sealed class OldServerSourceTests(OldServerPlatform platform, ITestOutputHelper output)
-    : SourceTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerSourceTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : SourceTests(platform, output);

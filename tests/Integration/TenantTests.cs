@@ -12,7 +12,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Tests a team that applies topics and users with kubectl, to a cluster in another namespace.</summary>
-public abstract class TenantTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class TenantTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const string Cluster = "emporium";
     private const string Team = "bakery";
@@ -181,12 +182,3 @@ public abstract class TenantTests(LivePlatform platform, ITestOutputHelper outpu
     private async Task<bool> IsInKafkaAsync(string topic) =>
         (await Platform.Admin.DescribeTopicsAsync([topic], default)).ContainsKey(topic);
 }
-
-[Collection(OldServerCollection.Name)]
-public sealed class OldServerTenantTests(OldServerPlatform platform, ITestOutputHelper output)
-    : TenantTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerTenantTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : TenantTests(platform, output);

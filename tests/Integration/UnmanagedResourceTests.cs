@@ -9,7 +9,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Tests resources that are applied with kubectl and are not managed by Git.</summary>
-public abstract class UnmanagedResourceTests(LivePlatform platform, ITestOutputHelper output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class UnmanagedResourceTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const string Name = "depot";
@@ -213,12 +214,3 @@ public abstract class UnmanagedResourceTests(LivePlatform platform, ITestOutputH
     private async Task<GitOpsKafka.Platform.Observation.TopicView?> DescribeTopicAsync() =>
         (await Platform.Admin.DescribeTopicsAsync([TopicName], default)).GetValueOrDefault(TopicName);
 }
-
-[Collection(OldServerCollection.Name)]
-public sealed class OldServerUnmanagedResourceTests(OldServerPlatform platform, ITestOutputHelper output)
-    : UnmanagedResourceTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerUnmanagedResourceTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : UnmanagedResourceTests(platform, output);

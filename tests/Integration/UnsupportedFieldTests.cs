@@ -5,8 +5,9 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
-/// <summary>Kubernetes 1.34 drops an image volume with its default feature gates, and 1.20 does not know it.</summary>
-public abstract class UnsupportedFieldTests(LivePlatform platform, ITestOutputHelper output)
+/// <summary>Kubernetes 1.34 drops an image volume with its default feature gates.</summary>
+[Collection(LivePlatformCollection.Name)]
+public sealed class UnsupportedFieldTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const string Plugin = """pluginImages: [{name: opa, image: "example.com/opa:1", delivery: ImageVolume}]""";
@@ -70,12 +71,3 @@ public abstract class UnsupportedFieldTests(LivePlatform platform, ITestOutputHe
         ];
     }
 }
-
-[Collection(OldServerCollection.Name)]
-public sealed class OldServerUnsupportedFieldTests(OldServerPlatform platform, ITestOutputHelper output)
-    : UnsupportedFieldTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerUnsupportedFieldTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : UnsupportedFieldTests(platform, output);

@@ -14,7 +14,9 @@ namespace GitOpsKafka.Tests.Integration;
 /// <summary>
 /// Tests the lifecycle of a KafkaUser. All changes are commits, except for the drift and the rotation request.
 /// </summary>
-public abstract class UserTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+[Collection(LivePlatformCollection.Name)]
+[Trait("Category", "MainPath")]
+public sealed class UserTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const long ProducerByteRate = 1_048_576;
 
@@ -188,13 +190,3 @@ public abstract class UserTests(LivePlatform platform, ITestOutputHelper output)
         );
     }
 }
-
-[Collection(OldServerCollection.Name)]
-[Trait("Category", "MainPath")]
-public sealed class OldServerUserTests(OldServerPlatform platform, ITestOutputHelper output)
-    : UserTests(platform, output);
-
-[Collection(ModernServerCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerUserTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : UserTests(platform, output);

@@ -175,8 +175,7 @@ public sealed class ControlPlane : IAsyncDisposable
             return;
         }
 
-        var help = (await ToolRun.RunAsync(dependencies.KubeControllerManager!, ["--help"], cancellationToken)).Output;
-        var arguments = ControlPlaneArguments.Controllers(folder, controllersPort, KubeconfigPath, hasNodes, help);
+        var arguments = ControlPlaneArguments.Controllers(folder, controllersPort, KubeconfigPath, hasNodes);
         controllers = ChildProcess.Start(
             "kube-controller-manager",
             dependencies.KubeControllerManager!,

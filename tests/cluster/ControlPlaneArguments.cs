@@ -88,13 +88,11 @@ internal static class ControlPlaneArguments
         ];
 
     /// <summary>Returns the arguments of kube-controller-manager.</summary>
-    /// <param name="help">The output of <c>--help</c>, because the supported flags differ between versions.</param>
     public static string[] Controllers(
         TempFolder folder,
         LoopbackPort controllersPort,
         string kubeconfigPath,
-        bool hasNodes,
-        string help
+        bool hasNodes
     ) =>
         [
             $"--kubeconfig={kubeconfigPath}",
@@ -111,8 +109,5 @@ internal static class ControlPlaneArguments
             .. hasNodes ? ControllerFlagsWithNodes : ControllerFlagsWithoutNodes,
             "--kube-api-qps=500",
             "--kube-api-burst=1000",
-            // Old versions also listen without TLS on a fixed port of all addresses. Newer versions do not have the
-            // flag.
-            .. help.Contains(" --port int", StringComparison.Ordinal) ? ["--port=0"] : Array.Empty<string>(),
         ];
 }

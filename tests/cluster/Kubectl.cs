@@ -39,7 +39,7 @@ public sealed class Kubectl(string program, string kubeconfigPath, string cacheF
         (await RunAsync(cancellationToken, arguments)).EnsureSuccess().Output.Trim();
 
     /// <summary>
-    /// Waits until all CRDs are established. kubectl 1.20 fails immediately for a CRD that has no conditions yet, so
+    /// Waits until all CRDs are established. kubectl can fail immediately for a CRD that has no conditions yet, so
     /// the command is retried.
     /// </summary>
     /// <exception cref="ChildProcessException">The CRDs were not established within a minute.</exception>

@@ -25,7 +25,6 @@ internal sealed class LocalNodes : IAsyncDisposable
     private readonly TestDependencies dependencies;
     private readonly WritableVolumes volumes = new(VolumesFolder);
     private ClusterNetwork? network;
-    private TerminatedPodCollector? podCollector;
 
     private LocalNodes(FileStream machineLock, TestDependencies dependencies, ControlPlane controlPlane)
     {
@@ -63,12 +62,11 @@ internal sealed class LocalNodes : IAsyncDisposable
         {
             nodes = new LocalNodes(
                 acquiredLock,
-                TestDependencies.WithNodes,
-                await ControlPlane.StartAsync(cancellationToken, TestDependencies.WithNodes, hasNodes: true)
+                TestDependencies.Current,
+                await ControlPlane.StartAsync(cancellationToken, hasNodes: true)
             );
             await nodes.RunScriptAsync(cancellationToken, "up", count.ToString(CultureInfo.InvariantCulture));
             nodes.network = ClusterNetwork.CreateLocal(DnsAndIngressAddress, nodes.ControlPlane.KubeconfigPath);
-            nodes.podCollector = TerminatedPodCollector.Start(nodes.ControlPlane.KubeconfigPath);
             return nodes;
         }
         catch
@@ -86,12 +84,9 @@ internal sealed class LocalNodes : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await RunScriptAsync(CancellationToken.None, "down");
-        foreach (var component in new IAsyncDisposable?[] { podCollector, network })
+        if (network is not null)
         {
-            if (component is not null)
-            {
-                await component.DisposeAsync();
-            }
+            await network.DisposeAsync();
         }
 
         await ControlPlane.DisposeAsync();

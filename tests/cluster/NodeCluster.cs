@@ -55,7 +55,7 @@ public sealed class NodeCluster : IAsyncDisposable
     /// </summary>
     public static async Task<string?> GetSkipReasonAsync(CancellationToken cancellationToken)
     {
-        var dependencies = TestDependencies.WithNodes;
+        var dependencies = TestDependencies.Current;
         if (ExistingKubeconfig is not null)
         {
             return dependencies.Kubectl is null ? "kubectl is not available; set KUBECTL to enable this test"
@@ -78,7 +78,7 @@ public sealed class NodeCluster : IAsyncDisposable
     /// <exception cref="ChildProcessException">A component failed. The message includes the end of its log.</exception>
     public static async Task<NodeCluster> StartAsync(int count, CancellationToken cancellationToken)
     {
-        var dependencies = TestDependencies.WithNodes;
+        var dependencies = TestDependencies.Current;
         if (ExistingKubeconfig is { } kubeconfig)
         {
             var cache = new TempFolder("kubectl");

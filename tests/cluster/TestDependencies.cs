@@ -8,10 +8,6 @@ namespace GitOpsKafka.TestCluster;
 /// </summary>
 public sealed class TestDependencies
 {
-    private const string KubeBinVariable = "KUBE_BIN";
-    private const string ModernKubeBinVariable = "KUBE_BIN_MODERN";
-    private const string ApiServerVariable = "KUBE_APISERVER";
-    private const string ControllersVariable = "KUBE_CONTROLLER_MANAGER";
     private const string KafkaPrefix = "KAFKA_HOME_";
     private const string DiscoveredVariable = "GITOPSKAFKA_PARTS_FOUND";
     private static readonly Lazy<TestDependencies> Discovered = new(Discover);
@@ -32,33 +28,8 @@ public sealed class TestDependencies
     /// </summary>
     public static TestDependencies Current => Discovered.Value;
 
-    /// <summary>
-    /// Like <see cref="Current"/>, but with a current Kubernetes version and the programs that its nodes need.
-    /// </summary>
-    public static TestDependencies WithNodes => Current.Modern;
-
-    /// <summary>
-    /// The folder with the Kubernetes binaries. They are an old version unless this instance is <see cref="Modern"/>.
-    /// </summary>
-    public string? KubeBin => GetExistingPath(KubeBinVariable);
-
-    /// <summary>Whether a current Kubernetes version is available.</summary>
-    public bool HasModernKubernetes => GetExistingPath(ModernKubeBinVariable) is not null;
-
-    /// <summary>
-    /// The same dependencies with the current Kubernetes version, or this instance if that version is not available.
-    /// </summary>
-    public TestDependencies Modern =>
-        GetExistingPath(ModernKubeBinVariable) is { } bin
-            ? new(
-                new Dictionary<string, string>(paths, StringComparer.Ordinal)
-                {
-                    [KubeBinVariable] = bin,
-                    [ApiServerVariable] = Path.Combine(bin, "kube-apiserver"),
-                    [ControllersVariable] = Path.Combine(bin, "kube-controller-manager"),
-                }
-            )
-            : this;
+    /// <summary>The folder with the Kubernetes binaries.</summary>
+    public string? KubeBin => GetExistingPath("KUBE_BIN");
 
     /// <summary>The writable folder that keeps unpacked and generated files between test runs.</summary>
     public string? CacheFolder => GetExistingPath("GITOPSKAFKA_PARTS");
@@ -67,16 +38,13 @@ public sealed class TestDependencies
     public string? Etcd => GetExistingPath("ETCD");
 
     /// <summary>The path of kube-apiserver.</summary>
-    public string? KubeApiServer => GetExistingPath(ApiServerVariable);
+    public string? KubeApiServer => GetExistingPath("KUBE_APISERVER");
 
     /// <summary>The path of kube-controller-manager, which KUBEBUILDER_ASSETS does not include.</summary>
-    public string? KubeControllerManager => GetExistingPath(ControllersVariable);
+    public string? KubeControllerManager => GetExistingPath("KUBE_CONTROLLER_MANAGER");
 
     /// <summary>The path of kubectl.</summary>
     public string? Kubectl => GetExistingPath("KUBECTL");
-
-    /// <summary>The path of crd-apiserver, the modern server for custom resources.</summary>
-    public string? CrdApiServer => GetExistingPath("CRD_APISERVER");
 
     /// <summary>The path of java, version 17 or later.</summary>
     public string? Java => GetExistingPath("JAVA");
@@ -194,11 +162,6 @@ public sealed class TestDependencies
     public string? ControllersSkipReason =>
         ControlPlaneSkipReason
         ?? DescribeMissing("kube-controller-manager", "KUBE_BIN to a folder that has it", KubeControllerManager);
-
-    /// <summary>Why <see cref="ModernApiServer"/> cannot start, or null if it can.</summary>
-    public string? ModernApiServerSkipReason =>
-        ControlPlaneSkipReason
-        ?? DescribeMissing("a modern server for custom resources", "CRD_APISERVER", CrdApiServer);
 
     /// <summary>Why <see cref="KafkaBroker"/> cannot start, or null if it can.</summary>
     public string? KafkaSkipReason =>

@@ -135,11 +135,6 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
 
     private ReviewResponse Decide(ReviewRequest request, Requester requester)
     {
-        if (requester != Requester.Worker && request is { Operation: Operation.Update, KnownKind: { } kind })
-            request = request with
-            {
-                CachedObject = Observe()?.Find(new ObjectKey(kind.Type, request.Namespace, request.Name)),
-            };
         var decision = ContainerDeletions.IsRequestedBy(request)
             ? ContainerDeletions.Decide(request, requester, Observe(), time.GetUtcNow())
             : new AdmissionValidator(getRelated(), preview, time, requester).Decide(request);

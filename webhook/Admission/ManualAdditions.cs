@@ -22,9 +22,7 @@ internal static class ManualAdditions
             return null;
 
         var (before, after) = (KubeObject.Of(kind.Type, request.OldObject), KubeObject.Of(kind.Type, request.Object));
-        // Kubernetes 1.20 omits the managed fields from the old object.
-        var owned = before.At("metadata", "managedFields") is null ? request.CachedObject ?? before : before;
-        if (ManualFields.AddedBetween(before, after, owned).ToList() is not { Count: > 0 } paths)
+        if (ManualFields.AddedBetween(before, after).ToList() is not { Count: > 0 } paths)
             return null;
 
         return AdmissionDecision.Deny(

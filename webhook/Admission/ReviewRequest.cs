@@ -68,9 +68,6 @@ internal sealed record ReviewRequest(JsonElement Json, string Uid, Operation Ope
     /// <summary>The old object. Undefined if there is none.</summary>
     public JsonElement OldObject { get; } = FieldOf(Json, "oldObject");
 
-    /// <summary>The webhook's own copy of the old object, which can be of another version. Null if it has none.</summary>
-    public KubeObject? CachedObject { get; init; }
-
     /// <summary>The kind of the object, or null if it is not a GitOpsKafka kind.</summary>
     public ResourceKind? KnownKind => Group == ResourceKinds.Group ? ResourceKinds.Find(Kind) : null;
 

@@ -163,33 +163,10 @@ internal static class WorkerMetadata
     {
         if (MetadataKeys.IsAutomated(request.FieldManager))
             return [DescribeManager(request.FieldManager)];
-        var owned = OwnedFieldsOf(request.Object).ToList();
-        if (owned.Count == 0)
-            return [];
-        if (FindOldOwners(request) is not { } old)
-            return
-            [
-                "the API server omitted the previous field managers, and the webhook does not have them yet; try again",
-            ];
-        return owned
-            .Except(OwnedFieldsOf(old))
+        return OwnedFieldsOf(request.Object)
+            .Except(OwnedFieldsOf(request.OldObject))
             .Select(field => DescribeManager(field.Manager))
             .Distinct(StringComparer.Ordinal);
-    }
-
-    /// <summary>
-    /// Returns the old object with its <c>managedFields</c>, which Kubernetes 1.20 omits from the review of an update.
-    /// Another version from the cache could list a worker for a field that a user has edited since.
-    /// </summary>
-    /// <returns>Null if the entries are unknown.</returns>
-    private static JsonElement? FindOldOwners(ReviewRequest request)
-    {
-        if (request.Operation == Operation.Create || request.OldObject.At("metadata", "managedFields") is not null)
-            return request.OldObject;
-        var version = TextAt(request.OldObject, "metadata", "resourceVersion");
-        return request.CachedObject is { } cached && cached.ResourceVersion == version
-            ? JsonSerializer.SerializeToElement(cached.ToNode())
-            : null;
     }
 
     private static string DescribeManager(string manager) =>
@@ -204,7 +181,7 @@ internal static class WorkerMetadata
         from path in PathsOf(entry.At("fieldsV1"), "")
         select (manager, operation, path);
 
-    /// <summary>Such an entry grants nothing, and the cache does not keep it.</summary>
+    /// <summary>Such an entry grants nothing.</summary>
     private static bool OwnsOnlyStatus(JsonElement entry) =>
         entry.At("fieldsV1") is { ValueKind: JsonValueKind.Object } fields
         && fields.EnumerateObject().Select(field => field.Name).SequenceEqual(["f:status"], StringComparer.Ordinal);

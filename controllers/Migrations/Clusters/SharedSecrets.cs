@@ -44,7 +44,7 @@ internal static class SharedSecrets
 
     /// <summary>
     /// A manager that only edited a value does not own the type. One that restored a generated Secret owns its
-    /// annotations. The labels are no evidence, because Kubernetes 1.20 can attribute all of them to the creator.
+    /// annotations. The labels are no evidence, because stored managed fields can attribute all of them to the creator.
     /// </summary>
     private static bool IsOtherCreator(JsonElement entry)
     {

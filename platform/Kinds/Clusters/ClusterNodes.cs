@@ -51,9 +51,6 @@ public sealed record ClusterNodes(ImmutableArray<ClusterNode> Nodes, ImmutableAr
                 statefulSet,
                 [.. ofRole.Where(node => !node.IsBeingRemoved).Select(node => node.Pod)]
             );
-            // Kubernetes 1.20 writes no status while its controller is stuck. The worker then creates the pods.
-            if (!state.IsObserved && statefulSet is not null && PodSupervision.IsControllerStuck(statefulSet, observed))
-                state = state with { IsObserved = true };
             if (role.Pool is null)
                 roles.Add(state);
             else

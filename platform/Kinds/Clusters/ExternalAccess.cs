@@ -40,7 +40,7 @@ public sealed record ExternalAccess
     [Description(
         "Node port of broker 0 of a nodeport listener. Each broker uses this port plus its ID. If omitted, "
             + "Kubernetes assigns the ports. A new value restarts the brokers. If you remove it, the Services keep "
-            + "their ports, but Kubernetes 1.20 and 1.21 may assign new ones, which also restarts the brokers."
+            + "their ports."
     )]
     public int? BrokerNodePort { get; init; }
 

@@ -10,13 +10,12 @@ namespace GitOpsKafka.Platform.Planning.Diffing;
 /// <summary>
 /// Finds what an apply removes from those lists of our own kinds that it replaces as a whole, such as the host of one
 /// ACL. The managed fields do not name the parts of such a list, so <see cref="ReleasedFields"/> cannot find them. The
-/// schema shows which live values are only defaults. Kubernetes 1.20 also replaces keyed lists as a whole, so the
-/// managed fields decide for those. Immutable.
+/// schema shows which live values are only defaults. Pure.
 /// </summary>
-internal sealed class AtomicLists(KubeObject resource)
+internal static class AtomicLists
 {
     /// <summary>Returns the removals. A list without keys is reported as a whole.</summary>
-    public IEnumerable<FieldDelta> RemovalsOf(KubeObject desired) =>
+    public static IEnumerable<FieldDelta> RemovalsOf(KubeObject desired, KubeObject resource) =>
         FindInLists(
             new Value(
                 "spec",
@@ -28,13 +27,13 @@ internal sealed class AtomicLists(KubeObject resource)
         );
 
     /// <summary>Descends through the values that an apply merges.</summary>
-    private IEnumerable<FieldDelta> FindInLists(Value value)
+    private static IEnumerable<FieldDelta> FindInLists(Value value)
     {
         if (value.Desired.IsMissing() || value.Live.IsMissing() || JsonElement.DeepEquals(value.Desired, value.Live))
             return [];
         if (value.Live.ValueKind != JsonValueKind.Array)
             return value.Fields().SelectMany(FindInLists);
-        if (value.Schema is SchemaNode.List { Key: { } key } && !FieldOwners.IsOwnedAsWhole(resource, value.Path))
+        if (value.Schema is SchemaNode.List { Key: { } key })
             return value.Entries(key).SelectMany(FindInLists);
         return FindOmitted(value);
     }

@@ -4,16 +4,15 @@ using GitOpsKafka.Platform.Objects;
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
 /// <summary>
-/// Compares the objects that an apply replaces as a whole: an owner reference and the selector of a Service. Kubernetes
-/// 1.20 still merges them by field, so <c>managedFields</c> decides which behavior applies. Neither has server
-/// defaults. Thread-safe. Source: the structType and mapType markers of k8s.io/api and k8s.io/apimachinery.
+/// Compares the objects that an apply replaces as a whole: an owner reference and the selector of a Service. Neither
+/// has server defaults. Thread-safe. Source: the structType and mapType markers of k8s.io/api and k8s.io/apimachinery.
 /// </summary>
 internal static class AtomicObjects
 {
     /// <summary>Collects the keys that an apply removes from a Service's selector, regardless of their owner.</summary>
     public static void CollectSelectorKeys(KubeObject desired, KubeObject live, ref DeltaCollector deltas)
     {
-        if (live.Key.Type != ResourceType.Services || !HasAtomicSelector(live))
+        if (live.Key.Type != ResourceType.Services)
             return;
         var countBefore = deltas.Count;
         CollectOmittedFields(SelectorOf(desired), SelectorOf(live), ref deltas);
@@ -33,21 +32,6 @@ internal static class AtomicObjects
             deltas.Add(field.Value, default);
             deltas.Prefix(deltas.Count - 1, PathText.Field(FieldContext.Plain, name));
         }
-    }
-
-    /// <summary>Returns whether the selector has an owner, and no field manager owns one of its keys.</summary>
-    private static bool HasAtomicSelector(KubeObject service)
-    {
-        var isOwned = false;
-        foreach (var entry in ManagedFields.Of(service))
-        {
-            var owned = JsonFields.Find(JsonFields.Find(ManagedFields.OwnedFields(entry), "f:spec"u8), "f:selector"u8);
-            if (!ManagedFields.IsLeaf(owned))
-                return false;
-            isOwned |= !owned.IsMissing();
-        }
-
-        return isOwned;
     }
 
     private static JsonElement SelectorOf(KubeObject service) =>

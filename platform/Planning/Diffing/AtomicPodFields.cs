@@ -6,8 +6,8 @@ namespace GitOpsKafka.Platform.Planning.Diffing;
 
 /// <summary>
 /// Finds what an apply removes from the atomic values of a StatefulSet, such as one key of its <c>nodeSelector</c>. The
-/// managed fields do not name the parts of such a value, so <see cref="ReleasedFields"/> cannot find them. Which values
-/// are atomic depends on the Kubernetes version, so the managed fields decide. Thread-safe. Source: the listType,
+/// managed fields do not name the parts of such a value, so <see cref="ReleasedFields"/> cannot find them. The managed
+/// fields show which values are atomic. Thread-safe. Source: the listType,
 /// mapType and structType markers of k8s.io/api/core/v1/types.go.
 /// </summary>
 internal static class AtomicPodFields

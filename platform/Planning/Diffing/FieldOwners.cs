@@ -88,22 +88,11 @@ public static class FieldOwners
         ManagedFields.AppliedByUs(live).Any(entry => OwnedPaths.Overlap(entry, live.Key.Type, path));
 
     /// <summary>
-    /// Like <see cref="IsAppliedByUs"/>, for one key of a map. On Kubernetes 1.20, a field manager can keep the map
-    /// itself after it has lost all its keys.
+    /// Like <see cref="IsAppliedByUs"/>, for one key of a map. A field manager can own the map itself without
+    /// any of its keys.
     /// </summary>
     internal static bool IsKeyAppliedByUs(KubeObject live, string path) =>
         ManagedFields.AppliedByUs(live).Any(entry => OwnedPaths.Of(entry, live.Key.Type).Contains(path));
-
-    /// <summary>Returns whether the value has an owner, and no field manager owns one of its parts.</summary>
-    internal static bool IsOwnedAsWhole(KubeObject live, string path)
-    {
-        var owned = ManagedFields
-            .Of(live)
-            .SelectMany(entry => OwnedPaths.Of(entry, live.Key.Type))
-            .Where(candidate => PathText.IsWithin(candidate, path))
-            .ToList();
-        return owned.Count > 0 && owned.TrueForAll(candidate => candidate == path);
-    }
 
     /// <summary>Returns whether a field manager other than GitOpsKafka owns a part of the spec.</summary>
     internal static bool IsSpecShared(KubeObject live)

@@ -6,7 +6,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
 /// <summary>
-/// The fields that a manifest can request and that some supported API servers lack. If the feature gate of a field is
+/// The fields that a manifest can request and that a supported API server can disable. If the feature gate of a field is
 /// off, the server drops the field without an error. The response does not distinguish that from one of the
 /// <see cref="AdmissionMutations"/>, which are accepted, so the fields are listed here. Pure. Source:
 /// dropDisabledFields in pkg/api/pod/util.go of Kubernetes.
@@ -20,32 +20,18 @@ public static partial class GatedFields
 
     /// <summary>Each line has a feature gate and the endings of the paths of its fields, without list keys.</summary>
     private const string Table = """
-        AnyVolumeDataSource .dataSourceRef
-        AppArmorFields .appArmorProfile
         ClusterTrustBundleProjection .sources.clusterTrustBundle
         ContainerRestartRules .containers.restartPolicy .restartPolicyRules
         ContainerStopSignals .lifecycle.stopSignal
         DynamicResourceAllocation .resources.claims
         EnvFiles .valueFrom.fileKeyRef
-        GRPCContainerProbe Probe.grpc
-        GenericEphemeralVolume .volumes.ephemeral
         ImageVolume .volumes.image
         InPlacePodVerticalScaling .resizePolicy
-        MatchLabelKeysInPodAffinity Execution.matchLabelKeys Term.matchLabelKeys .mismatchLabelKeys
         MatchLabelKeysInPodTopologySpread Constraints.matchLabelKeys
-        MinDomainsInPodTopologySpread Constraints.minDomains
-        NodeInclusionPolicyInPodTopologySpread .nodeAffinityPolicy .nodeTaintsPolicy
-        PodAffinityNamespaceSelector Execution.namespaceSelector Term.namespaceSelector
         PodCertificateRequest .sources.podCertificate
-        PodLifecycleSleepAction .postStart.sleep .preStop.sleep
-        ProbeTerminationGracePeriod Probe.terminationGracePeriodSeconds
-        RecursiveReadOnlyMounts .recursiveReadOnly
         SELinuxChangePolicy .seLinuxChangePolicy
-        ServiceLoadBalancerClass spec.loadBalancerClass
-        SidecarContainers .initContainers.restartPolicy
         SupplementalGroupsPolicy .supplementalGroupsPolicy
         VolumeAttributesClass .volumeAttributesClassName
-        WindowsHostProcessContainers .windowsOptions.hostProcess
         """;
 
     private static readonly (string Ending, string Gate)[] Gates =
@@ -57,7 +43,7 @@ public static partial class GatedFields
     ];
 
     /// <summary>Returns the feature gate of a path without list keys, or null if every server has the field.</summary>
-    public static string? GateOf(string path) =>
+    private static string? GateOf(string path) =>
         Array.Find(Gates, gate => path.EndsWith(gate.Ending, StringComparison.Ordinal)).Gate;
 
     public static bool ExistIn(KubeObject generated) => PathsIn(generated).Count > 0;
@@ -85,20 +71,12 @@ public static partial class GatedFields
         return messages.FirstOrDefault();
     }
 
-    /// <summary>Returns the message for an error about a field that is newer than the server, or null.</summary>
-    public static string? DescribeUnknown(ObjectKey key, string error) =>
-        UnknownField().Match(error).Groups["path"] is { Success: true, Value: var path }
-            ? $"the API server does not know {path} of {key}; {RemedyFor(ListKey().Replace(path, ""))}"
-            : null;
-
     private static string RemedyFor(string path)
     {
         var edit = path.EndsWith(ImageVolumePath, StringComparison.Ordinal)
             ? "use delivery: InitContainer for a plugin image, remove any other image volume"
             : "remove the field from the manifest";
-        return GateOf(path) is { } gate
-            ? $"{edit}, or use a Kubernetes version with the feature gate {gate} enabled"
-            : $"{edit}, or upgrade Kubernetes";
+        return $"{edit}, or use a Kubernetes version with the feature gate {GateOf(path)} enabled";
     }
 
     /// <summary>Returns one path for each occurrence of a gated field.</summary>
@@ -120,7 +98,4 @@ public static partial class GatedFields
 
     [GeneratedRegex(@"\[[^\]]*\]")]
     private static partial Regex ListKey();
-
-    [GeneratedRegex(@"\s\.(?<path>\S+): field not declared in schema", RegexOptions.ExplicitCapture)]
-    private static partial Regex UnknownField();
 }

@@ -13,8 +13,7 @@ public static class ManualFields
     private const string ManagerPrefix = "kubectl";
 
     /// <summary>Returns the paths of the fields that an update with kubectl adds, or sets in place of their default.</summary>
-    /// <param name="owned">A version from before the update that has its managed fields.</param>
-    public static IEnumerable<string> AddedBetween(KubeObject before, KubeObject after, KubeObject owned)
+    public static IEnumerable<string> AddedBetween(KubeObject before, KubeObject after)
     {
         // While drift is kept, an addition can restore a field of the manifest.
         if (
@@ -30,9 +29,9 @@ public static class ManualFields
 
         // A default has no owner.
         bool IsDefault(FieldDelta delta) =>
-            FieldOwners.IsAppliedByUs(owned, "spec")
-            && !FieldOwners.IsAppliedByUs(owned, delta.Path)
-            && FieldOwners.Of(owned, [delta]).IsEmpty;
+            FieldOwners.IsAppliedByUs(before, "spec")
+            && !FieldOwners.IsAppliedByUs(before, delta.Path)
+            && FieldOwners.Of(before, [delta]).IsEmpty;
     }
 
     /// <summary>Returns the paths of the fields that a resource has from an adoption, or from a time without a webhook.</summary>

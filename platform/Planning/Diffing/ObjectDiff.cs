@@ -78,8 +78,8 @@ public static class ObjectDiff
 
     private static ImmutableArray<FieldDelta> ListRemovals(KubeObject manifest, KubeObject live, bool isApplied) =>
         [
-            .. new AtomicLists(live)
-                .RemovalsOf(manifest)
+            .. AtomicLists
+                .RemovalsOf(manifest, live)
                 .Where(removal => !isApplied || !FieldOwners.IsAppliedByUs(live, removal.Path)),
         ];
 

@@ -11,14 +11,8 @@ public static class PodSecurityRules
 {
     private const string ViolatesBaseline = "violates the baseline Pod Security Standard; remove it";
 
-    /// <summary>
-    /// The API server converts these annotations to fields. For seccomp, it does so up to Kubernetes 1.26.
-    /// </summary>
-    private static readonly string[] ProfilePrefixes =
-    [
-        "container.apparmor.security.beta.kubernetes.io/",
-        "container.seccomp.security.alpha.kubernetes.io/",
-    ];
+    /// <summary>The API server converts these annotations to fields.</summary>
+    private const string AppArmorPrefix = "container.apparmor.security.beta.kubernetes.io/";
 
     private static readonly PodFieldRestriction[] SecurityContextRestrictions =
     [
@@ -139,7 +133,7 @@ public static class PodSecurityRules
     ) =>
         from annotation in annotations
         where
-            Array.Exists(ProfilePrefixes, prefix => annotation.Key.StartsWith(prefix, StringComparison.Ordinal))
+            annotation.Key.StartsWith(AppArmorPrefix, StringComparison.Ordinal)
             && annotation.Value is not (null or "" or "runtime/default")
             && !annotation.Value.StartsWith("localhost/", StringComparison.Ordinal)
         select Finding.Forbidden(path.Key(annotation.Key), $"{Print.Value(annotation.Value)} {ViolatesBaseline}");

@@ -26,8 +26,7 @@ internal static class SizeChecks
 
     /// <summary>
     /// A quantity is a string or an integer, so the expression handles both. It avoids <c>string(self)</c>, because
-    /// Kubernetes cannot estimate its cost. Before 1.34, Kubernetes assumed that every such value has 3 MB, regardless
-    /// of its <c>maxLength</c>: https://github.com/kubernetes/kubernetes/pull/132837.
+    /// Kubernetes cannot estimate its cost.
     /// </summary>
     public static CelConstraint MinimumConstraint(string field, Quantity minimum, string detail) =>
         new(

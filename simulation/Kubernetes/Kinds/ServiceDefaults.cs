@@ -31,7 +31,7 @@ internal static class ServiceDefaults
 
     /// <summary>
     /// Gives a port that omits its node port the one that it had, unless another port takes that. Kubernetes does so
-    /// since 1.22, in patchAllocatedValues of pkg/registry/core/service/storage/storage.go.
+    /// in patchAllocatedValues of pkg/registry/core/service/storage/storage.go.
     /// </summary>
     public static void KeepNodePorts(JsonObject old, JsonObject json)
     {

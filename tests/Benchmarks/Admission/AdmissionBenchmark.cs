@@ -21,7 +21,7 @@ internal sealed class AdmissionBenchmark : Benchmark
 
     public override string? GetSkipReason(BenchmarkOptions options) =>
         options.Stage is null or ScaleStage or PolicyStage
-            ? TestDependencies.Current.Modern.ControllersSkipReason
+            ? TestDependencies.Current.ControllersSkipReason
             : $"it has no stage \"{options.Stage}\"; its stages are \"{ScaleStage}\" and \"{PolicyStage}\"";
 
     public override async Task RunAsync(BenchmarkOptions options, Report report, CancellationToken cancellationToken)

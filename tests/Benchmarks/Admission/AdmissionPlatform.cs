@@ -47,7 +47,7 @@ internal sealed class AdmissionPlatform : IAsyncDisposable
     )
     {
         var platform = new AdmissionPlatform(
-            await ControlPlane.StartAsync(cancellationToken, TestDependencies.Current.Modern)
+            await ControlPlane.StartAsync(cancellationToken)
         );
         try
         {

@@ -37,7 +37,7 @@ internal sealed class CommitPlatform(PlatformSetup setup) : IAsyncDisposable
         [.. _processes.Select(process => process.Figures), .. _webhooks.Select(webhook => webhook.Figures)];
 
     public static string? SkipReason =>
-        TestDependencies.Current.Modern.ControllersSkipReason
+        TestDependencies.Current.ControllersSkipReason
         ?? TestDependencies.Current.KafkaSkipReason
         ?? TestDependencies.Current.GitHttpsSkipReason;
 
@@ -142,7 +142,7 @@ internal sealed class CommitPlatform(PlatformSetup setup) : IAsyncDisposable
 
     private async Task StartKubernetesAsync(CancellationToken cancellationToken)
     {
-        _plane = Own(await ControlPlane.StartAsync(cancellationToken, TestDependencies.Current.Modern));
+        _plane = Own(await ControlPlane.StartAsync(cancellationToken));
         Own(FakeKubelet.Start(_plane.KubeconfigPath));
         Kubectl = _plane.Kubectl;
         (

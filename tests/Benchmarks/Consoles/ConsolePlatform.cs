@@ -89,7 +89,7 @@ internal sealed class ConsolePlatform(PlatformSize size) : IAsyncDisposable
 
     private async Task StartKubernetesAsync(CancellationToken cancellationToken)
     {
-        _plane = await ControlPlane.StartAsync(cancellationToken, TestDependencies.Current.Modern);
+        _plane = await ControlPlane.StartAsync(cancellationToken);
         string[][] commands =
         [
             ["apply", "--server-side", "-f", Path.Combine(Checkout.Root, "manifests", "crds")],

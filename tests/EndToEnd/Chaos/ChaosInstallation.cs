@@ -24,7 +24,7 @@ internal sealed class ChaosInstallation(EmptyCluster cluster, Timeline timeline)
     {
         cluster.Nodes.UseSmallVolumes();
         // The nodes cannot pull images, and the chart creates the cluster as soon as it runs.
-        var kafka = TestDependencies.WithNodes.Kafka(initial.Version);
+        var kafka = TestDependencies.Current.Kafka(initial.Version);
         await cluster.Nodes.LoadKafkaImageAsync(kafka, CancellationToken.None);
         await PushAsync("Create the cluster", initial);
         await cluster.PushAsync("backup.yaml", bucket.Manifest);

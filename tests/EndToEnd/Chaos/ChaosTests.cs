@@ -21,7 +21,7 @@ public sealed class ChaosTests(ITestOutputHelper output)
     [SkippableFact]
     public Task Commits_and_faults_under_load_lose_no_record_and_converge()
     {
-        var skipReason = TestDependencies.WithNodes.KafkaVersionSkipReason(DesiredPlatform.OldVersion);
+        var skipReason = TestDependencies.Current.KafkaVersionSkipReason(DesiredPlatform.OldVersion);
         Skip.If(skipReason is not null, skipReason);
         var seed = ReadNumber("GITOPSKAFKA_SEED") ?? ReadNumber("GITOPSKAFKA_CHAOS_SEED") ?? DefaultSeed;
         var minutes = ReadNumber("GITOPSKAFKA_CHAOS_MINUTES") ?? (Campaign.IsSoak ? SoakMinutes : null);

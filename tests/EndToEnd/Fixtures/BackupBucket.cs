@@ -35,7 +35,7 @@ internal sealed class BackupBucket(SeaweedServer store, Kubectl kubectl, string 
     /// <summary>Starts the server, and creates the Secret with its credentials.</summary>
     public static async Task<BackupBucket> StartAsync(NodeCluster nodes, string @namespace, string cluster)
     {
-        var dependencies = TestDependencies.WithNodes;
+        var dependencies = TestDependencies.Current;
         Skip.If(dependencies.SeaweedSkipReason is not null, dependencies.SeaweedSkipReason);
         var store = await SeaweedServer.StartAsync(dependencies, IPAddress.Parse(nodes.Host), default);
         var secret = $$"""

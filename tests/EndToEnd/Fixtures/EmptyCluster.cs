@@ -62,7 +62,7 @@ internal sealed class EmptyCluster
         bool withProductImage = true
     )
     {
-        var dependencies = TestDependencies.WithNodes;
+        var dependencies = TestDependencies.Current;
         var skipReason = await NodeCluster.GetSkipReasonAsync(None)
             ?? dependencies.KafkaVersionSkipReason(KafkaVersion)
             ?? dependencies.GitSkipReason

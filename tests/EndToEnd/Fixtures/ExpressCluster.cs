@@ -61,11 +61,11 @@ internal sealed class ExpressCluster(RealPlatform platform, string config = Expr
         foreach (var requiredVersion in new[] { version, nextVersion }.OfType<string>())
         {
             Skip.If(
-                TestDependencies.WithNodes.KafkaVersionSkipReason(requiredVersion) is not null,
-                TestDependencies.WithNodes.KafkaVersionSkipReason(requiredVersion)
+                TestDependencies.Current.KafkaVersionSkipReason(requiredVersion) is not null,
+                TestDependencies.Current.KafkaVersionSkipReason(requiredVersion)
             );
             await platform.Cluster.LoadKafkaImageAsync(
-                TestDependencies.WithNodes.Kafka(requiredVersion),
+                TestDependencies.Current.Kafka(requiredVersion),
                 CancellationToken.None
             );
         }

@@ -54,7 +54,7 @@ internal sealed class HelmRelease(string kubeconfigPath, string home)
     private async Task RunAsync(IEnumerable<string> arguments)
     {
         var run = await ToolRun.RunAsync(
-            TestDependencies.WithNodes.Helm!,
+            TestDependencies.Current.Helm!,
             [.. arguments, $"--namespace={Namespace}"],
             CancellationToken.None,
             new Dictionary<string, string?>(StringComparer.Ordinal) { ["HOME"] = home, ["KUBECONFIG"] = kubeconfigPath }

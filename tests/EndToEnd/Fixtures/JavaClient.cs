@@ -92,7 +92,7 @@ internal sealed class JavaClient(ClientConfig client, string topic, NamespacePod
         pods is null
             ? (
                 await TestDependencies
-                    .WithNodes.Kafka("4.3.1")
+                    .Current.Kafka("4.3.1")
                     .RunToolAsync(tool, input, CancellationToken.None, arguments)
             )
                 .EnsureSuccess()

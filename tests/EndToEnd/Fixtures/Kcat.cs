@@ -40,7 +40,7 @@ internal sealed class Kcat(ClientConfig client, string topic, NodeCluster? clust
         Eventually.TrueAsync(
             async () =>
                 await RunToolAsync([
-                    TestDependencies.WithNodes.Kcat!,
+                    TestDependencies.Current.Kcat!,
                     "-Q",
                     .. Enumerable.Range(0, 3).SelectMany(partition => new[] { "-t", $"{topic}:{partition}:-1" }),
                     .. Settings(),
@@ -161,11 +161,11 @@ internal sealed class Kcat(ClientConfig client, string topic, NodeCluster? clust
     private Task<string> RunAsync(params string[] arguments) => RunCheckedAsync(CommandLine(arguments));
 
     private string[] CommandLine(params string[] arguments) =>
-        [TestDependencies.WithNodes.Kcat!, .. arguments, "-t", topic, .. Settings()];
+        [TestDependencies.Current.Kcat!, .. arguments, "-t", topic, .. Settings()];
 
     private string[] GroupCommandLine(string group, params string[] arguments) =>
         [
-            TestDependencies.WithNodes.Kcat!,
+            TestDependencies.Current.Kcat!,
             .. Settings(),
             "-X",
             "auto.offset.reset=earliest",

@@ -152,7 +152,7 @@ internal sealed class Laptop(EmptyCluster cluster) : IAsyncDisposable
     {
         var isIsolated = NetworkOf($"{_network!.Id}") != NetworkOf("self");
         return isIsolated
-            && (await ExecuteAsync(TestDependencies.WithNodes.Kubectl!, "get", "--raw", "/readyz")).ExitCode == 0;
+            && (await ExecuteAsync(TestDependencies.Current.Kubectl!, "get", "--raw", "/readyz")).ExitCode == 0;
     }
 
     private static string? NetworkOf(string process) => new FileInfo($"/proc/{process}/ns/net").LinkTarget;

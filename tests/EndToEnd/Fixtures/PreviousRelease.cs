@@ -28,7 +28,7 @@ internal sealed class PreviousRelease
     /// </summary>
     public static async Task<PreviousRelease> BuildAsync(string commit)
     {
-        var cache = TestDependencies.WithNodes.CacheFolder;
+        var cache = TestDependencies.Current.CacheFolder;
         Skip.If(cache is null, "There is no writable cache folder; set GITOPSKAFKA_PARTS to enable this test.");
         var lookup = await ToolRun.RunAsync(
             "git",

@@ -76,7 +76,7 @@ internal sealed class QuickStart(EmptyCluster cluster)
             Path.Combine(cluster.Home, ".commands"),
             $$"""
             gitopskafka() { dotnet "{{Checkout.GetProgramPath("cli")}}" "$@"; }
-            kubectl() { "{{TestDependencies.WithNodes.Kubectl}}" "$@"; }
+            kubectl() { "{{TestDependencies.Current.Kubectl}}" "$@"; }
 
             """
         );

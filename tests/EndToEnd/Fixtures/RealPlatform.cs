@@ -63,9 +63,9 @@ public class RealPlatform : IAsyncLifetime
     public async Task InitializeAsync()
     {
         SkipReason = await NodeCluster.GetSkipReasonAsync(None)
-            ?? TestDependencies.WithNodes.KafkaVersionSkipReason("4.3.1")
-            ?? TestDependencies.WithNodes.GitHttpsSkipReason
-            ?? TestDependencies.WithNodes.KcatSkipReason;
+            ?? TestDependencies.Current.KafkaVersionSkipReason("4.3.1")
+            ?? TestDependencies.Current.GitHttpsSkipReason
+            ?? TestDependencies.Current.KcatSkipReason;
         if (SkipReason is not null)
             return;
         _cluster = await NodeCluster.StartAsync(3, None);
@@ -77,7 +77,7 @@ public class RealPlatform : IAsyncLifetime
         // A new machine must build the Kafka image first. Nothing needs it until there are brokers, so do both
         // concurrently.
         await Task.WhenAll(
-            _cluster.LoadKafkaImageAsync(TestDependencies.WithNodes.Kafka("4.3.1"), None),
+            _cluster.LoadKafkaImageAsync(TestDependencies.Current.Kafka("4.3.1"), None),
             StartAllAsync()
         );
         await PushFirstManifestsAsync();
@@ -427,7 +427,7 @@ public class RealPlatform : IAsyncLifetime
                 "--hook-secret-file",
                 secretFile,
                 "--Git:ToolPath",
-                TestDependencies.WithNodes.RenderToolPath,
+                TestDependencies.Current.RenderToolPath,
                 "--spool-directory",
                 _folder.CreateFolder("reconciler-spool"),
                 "--cache-directory",

@@ -36,7 +36,7 @@ internal sealed class VaultRemoteStorage(RealPlatform platform)
     {
         if (_plugin is null)
         {
-            using var storage = await TieredStorage.CreateAsync(TestDependencies.WithNodes.Kafka("4.3.1"), default);
+            using var storage = await TieredStorage.CreateAsync(TestDependencies.Current.Kafka("4.3.1"), default);
             _plugin = await File.ReadAllBytesAsync(storage.JarFile);
         }
 

@@ -48,10 +48,6 @@ public sealed class AutoscalingTests(RealPlatform platform, ITestOutputHelper ou
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);
         Skip.IfNot(platform.Cluster.IsLocal, "the API server must reach the metrics API on this machine");
-        Skip.IfNot(
-            TestDependencies.WithNodes.HasModernKubernetes,
-            "autoscaling/v2 requires a current Kubernetes version"
-        );
         await using var express = new ExpressCluster(platform);
         express.Edit = manifests => Regex.Replace(manifests, @"(?<=  brokers:\n)    replicas: 3\n", "") + Letters;
         await using var metrics = await ExternalMetricsApi.StartAsync(platform.Cluster.Kubectl);

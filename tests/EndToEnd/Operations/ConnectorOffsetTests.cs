@@ -70,7 +70,7 @@ public sealed class ConnectorOffsetTests(OperationsPlatform platform, ITestOutpu
     {
         using var folder = new TempFolder("plugin");
         File.Copy(
-            Path.Combine(TestDependencies.WithNodes.Kafka("4.3.1").Home, "libs", "connect-file-4.3.1.jar"),
+            Path.Combine(TestDependencies.Current.Kafka("4.3.1").Home, "libs", "connect-file-4.3.1.jar"),
             folder.File("connect-file.jar")
         );
         await File.WriteAllLinesAsync(

@@ -168,7 +168,7 @@ public sealed class PluginImageTests(OperationsPlatform platform, ITestOutputHel
 
     private async Task LoadPluginsAsync(string folder)
     {
-        var kafka = TestDependencies.WithNodes.Kafka("4.2.1");
+        var kafka = TestDependencies.Current.Kafka("4.2.1");
         foreach (
             var (name, source) in new[]
             {

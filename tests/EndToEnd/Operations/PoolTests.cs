@@ -99,7 +99,7 @@ public sealed class PoolTests(OperationsPlatform platform, ITestOutputHelper out
 
     private async Task<bool> TryEvictAsync(string pod)
     {
-        var eviction = $$"""{"apiVersion": "policy/v1beta1", "kind": "Eviction", "metadata": {"name": "{{pod}}"} }""";
+        var eviction = $$"""{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "{{pod}}"} }""";
         using var folder = new TempFolder("eviction");
         await File.WriteAllTextAsync(folder.File("eviction.json"), eviction);
         var path = $"/api/v1/namespaces/{ExpressCluster.Namespace}/pods/{pod}/eviction";

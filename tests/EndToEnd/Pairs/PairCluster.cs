@@ -155,9 +155,9 @@ internal sealed class PairCluster : IAsyncDisposable
 
     private async Task LoadImagesAsync()
     {
-        var skipReason = TestDependencies.WithNodes.KafkaVersionSkipReason(Manifests.Version);
+        var skipReason = TestDependencies.Current.KafkaVersionSkipReason(Manifests.Version);
         Skip.If(skipReason is not null, skipReason);
-        var kafka = TestDependencies.WithNodes.Kafka(Manifests.Version);
+        var kafka = TestDependencies.Current.Kafka(Manifests.Version);
         await _platform.Cluster.LoadKafkaImageAsync(kafka, default);
         if (Manifests.Has(Feature.Backup))
             await ProductImage.LoadAsync(_platform.Cluster);

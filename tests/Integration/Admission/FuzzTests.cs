@@ -12,8 +12,8 @@ namespace GitOpsKafka.Tests.Integration.Admission;
 /// Sends the malformed requests of the unit tests to the whole webhook over TLS. Only a separate process can show
 /// whether they leak memory.
 /// </summary>
-[Collection(OldAdmissionCollection.Name)]
-public sealed class FuzzTests(OldAdmissionApiServer server, ITestOutputHelper output)
+[Collection(AdmissionCollection.Name)]
+public sealed class FuzzTests(AdmissionApiServer server, ITestOutputHelper output)
 {
     /// <summary>
     /// The allowed memory growth. The requests in the second half of a soak run would exceed it if the webhook retained

@@ -11,8 +11,8 @@ using GitOpsKafka.Tests.Integration.Fixtures;
 namespace GitOpsKafka.Tests.Integration.Admission;
 
 /// <summary>Compares the manifest parser with the real kubectl, API server and webhook on the same text.</summary>
-[Collection(ModernAdmissionCollection.Name)]
-public sealed class KubectlAgreementTests(ModernAdmissionApiServer server)
+[Collection(AdmissionCollection.Name)]
+public sealed class KubectlAgreementTests(AdmissionApiServer server)
 {
     private const string Head = "apiVersion: gitopskafka.io/v1alpha1\nkind: KafkaTopic\n";
 

@@ -9,7 +9,8 @@ namespace GitOpsKafka.Tests.Integration.Admission;
 /// <summary>
 /// Tests that an API server with the webhook accepts the shipped samples and the manifests of the tests.
 /// </summary>
-public abstract class ManifestTests(AdmissionApiServer server, ITestOutputHelper output)
+[Collection(AdmissionCollection.Name)]
+public sealed class ManifestTests(AdmissionApiServer server, ITestOutputHelper output)
 {
     /// <summary>The manifests that the demo and the end-to-end tests use.</summary>
     private static readonly string[] TestManifests =
@@ -69,12 +70,3 @@ public abstract class ManifestTests(AdmissionApiServer server, ITestOutputHelper
         return run;
     }
 }
-
-[Collection(OldAdmissionCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class OldServerManifestTests(OldAdmissionApiServer server, ITestOutputHelper output)
-    : ManifestTests(server, output);
-
-[Collection(ModernAdmissionCollection.Name)]
-public sealed class ModernServerManifestTests(ModernAdmissionApiServer server, ITestOutputHelper output)
-    : ManifestTests(server, output);

@@ -13,7 +13,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration.Admission;
 
 /// <summary>Tests that stricter rules do not prevent edits to existing resources.</summary>
-public abstract class RatchetTests(AdmissionApiServer server, ITestOutputHelper output)
+[Collection(AdmissionCollection.Name)]
+public sealed class RatchetTests(AdmissionApiServer server, ITestOutputHelper output)
 {
     private static int ObjectCount => Campaign.IsSoak ? 1_000 : 150;
 
@@ -65,12 +66,3 @@ public abstract class RatchetTests(AdmissionApiServer server, ITestOutputHelper 
             }
         );
 }
-
-[Collection(OldAdmissionCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class OldServerRatchetTests(OldAdmissionApiServer server, ITestOutputHelper output)
-    : RatchetTests(server, output);
-
-[Collection(ModernAdmissionCollection.Name)]
-public sealed class ModernServerRatchetTests(ModernAdmissionApiServer server, ITestOutputHelper output)
-    : RatchetTests(server, output);

@@ -9,13 +9,14 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration.Admission;
 
 /// <summary>Tests which writes reach the webhook.</summary>
-public abstract class ReviewTests(AdmissionApiServer server, bool skipsIrrelevantWrites, ITestOutputHelper output)
+[Collection(AdmissionCollection.Name)]
+public sealed class ReviewTests(AdmissionApiServer server, ITestOutputHelper output)
 {
     private const int WriteCount = 20;
 
     /// <summary>No rule reads owner references, finalizers and similar metadata.</summary>
     [SkippableFact]
-    public async Task Only_old_servers_send_writes_that_no_rule_needs()
+    public async Task Writes_that_no_rule_needs_are_not_sent()
     {
         Skip.If(server.SkipReason is not null, server.SkipReason);
         await server.Api.ApplyAsync(Topic(), new ApplyOptions("author"), default);
@@ -33,7 +34,7 @@ public abstract class ReviewTests(AdmissionApiServer server, bool skipsIrrelevan
             default
         );
 
-        var expected = before + 1 + (skipsIrrelevantWrites ? 0 : WriteCount);
+        var expected = before + 1;
         await Eventually.TrueAsync(
             async () => await server.Webhook.GetReviewCountAsync() >= expected,
             "the last write to be counted"
@@ -65,11 +66,3 @@ public abstract class ReviewTests(AdmissionApiServer server, bool skipsIrrelevan
         return KubeObject.Of(ResourceKinds.Topics, json);
     }
 }
-
-[Collection(OldAdmissionCollection.Name)]
-public sealed class OldServerReviewTests(OldAdmissionApiServer server, ITestOutputHelper output)
-    : ReviewTests(server, skipsIrrelevantWrites: false, output);
-
-[Collection(ModernAdmissionCollection.Name)]
-public sealed class ModernServerReviewTests(ModernAdmissionApiServer server, ITestOutputHelper output)
-    : ReviewTests(server, skipsIrrelevantWrites: true, output);

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Tests.Support.Rules;
@@ -9,7 +8,7 @@ namespace GitOpsKafka.Tests.Integration.Admission;
 /// A write that violates a rule, or a similar write that satisfies it, in a form that can be sent to an API server.
 /// Immutable.
 /// </summary>
-internal sealed partial record RuleExample(RuleCase Case, bool IsBad)
+internal sealed record RuleExample(RuleCase Case, bool IsBad)
 {
     /// <summary>The new object, or null for a delete.</summary>
     public Resource? New => Input.New;
@@ -55,18 +54,13 @@ internal sealed partial record RuleExample(RuleCase Case, bool IsBad)
     /// the rule set does so too.
     /// </summary>
     private string? ClassifyGood(KubectlResponse response) =>
-        IsEmptyStringRejectedAsNull(response) ? "rejected by an old server"
-        : response.IsAllowed != RuleSet.Validate(Input).IsAllowed ? null
+        response.IsAllowed != RuleSet.Validate(Input).IsAllowed ? null
         : response.IsAllowed ? "passed"
         : "rejected by another rule";
 
-    /// <summary>Kubernetes 1.20 treats some empty strings as null, regardless of the schema.</summary>
-    private static bool IsEmptyStringRejectedAsNull(KubectlResponse response) =>
-        response.Rejection?.Contains("must be of type string: \"null\"", StringComparison.Ordinal) ?? false;
-
     /// <summary>
     /// Returns whether the API server rejected the object against the schema, which it checks before it calls the
-    /// webhook. For a duplicate list item, the message omits the field, and on old servers also the index.
+    /// webhook. For a duplicate list item, the message omits the field.
     /// </summary>
     private bool IsSchemaRejection(string rejection)
     {
@@ -74,12 +68,6 @@ internal sealed partial record RuleExample(RuleCase Case, bool IsBad)
         var itemEnd = path.LastIndexOf(']') + 1;
         var itemPath = itemEnd == 0 ? path : path[..itemEnd];
         return !rejection.Contains($"[{Case.Id}]", StringComparison.Ordinal)
-            && (
-                rejection.Contains(itemPath, StringComparison.Ordinal)
-                || rejection.Contains(IndexPattern.Replace(itemPath, ""), StringComparison.Ordinal)
-            );
+            && rejection.Contains(itemPath, StringComparison.Ordinal);
     }
-
-    [GeneratedRegex(@"\[\d+\]")]
-    private static partial Regex IndexPattern { get; }
 }

@@ -14,7 +14,9 @@ namespace GitOpsKafka.Tests.Integration.Admission;
 /// Sends the examples of the rule unit tests to a real API server with kubectl, and checks that the same messages reach
 /// the user.
 /// </summary>
-public abstract class RuleTableTests(AdmissionApiServer server, ITestOutputHelper output)
+[Collection(AdmissionCollection.Name)]
+[Trait("Category", "Soak")]
+public sealed class RuleTableTests(AdmissionApiServer server, ITestOutputHelper output)
 {
     private static readonly ApplyOptions Author = new("rule-table");
 
@@ -204,13 +206,3 @@ public abstract class RuleTableTests(AdmissionApiServer server, ITestOutputHelpe
 
     private static string ToJson(Resource resource) => ResourceManifest.Of(resource).Json.GetRawText();
 }
-
-[Collection(OldAdmissionCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class OldServerRuleTableTests(OldAdmissionApiServer server, ITestOutputHelper output)
-    : RuleTableTests(server, output);
-
-[Collection(ModernAdmissionCollection.Name)]
-[Trait("Category", "Soak")]
-public sealed class ModernServerRuleTableTests(ModernAdmissionApiServer server, ITestOutputHelper output)
-    : RuleTableTests(server, output);

@@ -10,7 +10,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration.Admission;
 
 /// <summary>Tests that a write for one object does not affect a later object with the same name.</summary>
-public abstract class UidTests(AdmissionApiServer server, ITestOutputHelper output)
+[Collection(AdmissionCollection.Name)]
+public sealed class UidTests(AdmissionApiServer server, ITestOutputHelper output)
 {
     private static readonly ApplyOptions Author = new("author");
 
@@ -52,11 +53,3 @@ public abstract class UidTests(AdmissionApiServer server, ITestOutputHelper outp
         Assert.True(rejection.IsConflict, $"{rejection.Status}: {rejection.Message}");
     }
 }
-
-[Collection(OldAdmissionCollection.Name)]
-public sealed class OldServerUidTests(OldAdmissionApiServer server, ITestOutputHelper output)
-    : UidTests(server, output);
-
-[Collection(ModernAdmissionCollection.Name)]
-public sealed class ModernServerUidTests(ModernAdmissionApiServer server, ITestOutputHelper output)
-    : UidTests(server, output);

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Adapters.Leases;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Install;
@@ -8,35 +7,28 @@ using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Tests.Integration.Applying;
 
-[Collection(BareApiServers.Collection)]
-public sealed class CreationRaceTests(BareApiServers servers)
+[Collection(BareApiServer.Collection)]
+public sealed class CreationRaceTests(BareApiServer server)
 {
     private static readonly ApplyOptions Ours = new("gitopskafka");
 
-    [SkippableTheory]
-    [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
-    public async Task Service_that_appears_after_the_check_is_not_adopted(bool isModern)
+    [SkippableFact]
+    public async Task Service_that_appears_after_the_check_is_not_adopted()
     {
-        var (_, api) = await servers.GetAsync(isModern);
+        var (_, api) = await server.GetAsync();
         var owned = new OwnedKubernetes(new RacingKubernetes(api), new NameConflicts(TimeProvider.System));
         var desired = Service("raced", "orders");
 
         var failure = await Assert.ThrowsAsync<KubernetesApiException>(() => owned.ApplyAsync(desired, Ours, default));
 
-        var fallback = await Assert.ThrowsAsync<KubernetesApiException>(() =>
-            new ServiceCreator(api).CreateOnOldServerAsync(desired, Ours, default)
-        );
-
-        Assert.True(fallback.IsConflict, fallback.Message);
         Assert.Equal("NameTaken", failure.Reason);
         Assert.Equal("theirs", (await api.GetAsync(desired.Key, default))!.Label("gitopskafka.io/cluster"));
     }
 
-    [SkippableTheory]
-    [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
-    public async Task Every_installed_type_is_created_only_once(bool isModern)
+    [SkippableFact]
+    public async Task Every_installed_type_is_created_only_once()
     {
-        var (_, api) = await servers.GetAsync(isModern);
+        var (_, api) = await server.GetAsync();
         var lease = Lease.CreateManifest(new ObjectKey(ResourceType.Leases, "default", "once"));
         var installed = InstallManifests
             .Render(InstallConfig.Default("once", "1.0.0"))

@@ -14,14 +14,13 @@ namespace GitOpsKafka.Tests.Integration.Applying;
 /// Commits each map, list and object of a spec full, reduced, full and reduced again, as a worker does. Each result
 /// must equal what the API server stores for a new resource, and must leave nothing to plan.
 /// </summary>
-[Collection(BareApiServers.Collection)]
-public sealed class ManifestTransitionTests(BareApiServers servers, ITestOutputHelper output)
+[Collection(BareApiServer.Collection)]
+public sealed class ManifestTransitionTests(BareApiServer server, ITestOutputHelper output)
 {
-    [SkippableTheory]
-    [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
-    public async Task Every_map_and_list_can_be_emptied_omitted_and_restored(bool isModern)
+    [SkippableFact]
+    public async Task Every_map_and_list_can_be_emptied_omitted_and_restored()
     {
-        var (_, api) = await servers.GetAsync(isModern);
+        var (_, api) = await server.GetAsync();
         var transitions = ResourceKinds
             .All.Where(kind => Campaign.IsSoak || kind.Name is "KafkaTopic" or "ExternalKafkaConnect")
             .SelectMany(TransitionsOf)
@@ -35,11 +34,10 @@ public sealed class ManifestTransitionTests(BareApiServers servers, ITestOutputH
         Assert.True(failures.Count == 0, string.Join('\n', failures));
     }
 
-    [SkippableTheory]
-    [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
-    public async Task Server_side_apply_alone_cannot_empty_the_configuration_of_a_topic(bool isModern)
+    [SkippableFact]
+    public async Task Server_side_apply_alone_cannot_empty_the_configuration_of_a_topic()
     {
-        var (_, api) = await servers.GetAsync(isModern);
+        var (_, api) = await server.GetAsync();
 
         var failures = await Transition.FindFailuresAsync(
             [.. TransitionsOf(ResourceKinds.Get("KafkaTopic")).Where(transition => transition.Path is ["config"])],

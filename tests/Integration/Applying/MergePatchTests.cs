@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Ports;
@@ -8,24 +7,21 @@ using GitOpsKafka.Simulation.Kubernetes;
 
 namespace GitOpsKafka.Tests.Integration.Applying;
 
-/// <summary>Checks what decision 0094 relies on, against real API servers and against the simulated one.</summary>
-[Collection(BareApiServers.Collection)]
-public sealed class MergePatchTests(BareApiServers servers)
+/// <summary>Checks what decision 0094 relies on, against a real API server and against the simulated one.</summary>
+[Collection(BareApiServer.Collection)]
+public sealed class MergePatchTests(BareApiServer server)
 {
     private static readonly ApplyOptions Git = new(MetadataKeys.FieldManager);
 
-    /// <summary>Kubernetes 1.20 serves the last type in another version.</summary>
     private static readonly (ResourceType Type, string Field, string Json)[] Examples =
     [
         (ResourceKinds.Get("KafkaTopic").Type, "spec", """{"clusterRef": {"name": "orders"}, "partitions": 3}"""),
         (ResourceType.ConfigMaps, "data", """{"key": "value"}"""),
-        (ResourceType.PodDisruptionBudgets, "spec", """{"maxUnavailable": 1}"""),
     ];
 
-    [SkippableTheory]
-    [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
-    public async Task Real_server_patches_single_fields(bool isModern) =>
-        await CheckAsync((await servers.GetAsync(isModern)).Api);
+    [SkippableFact]
+    public async Task Real_server_patches_single_fields() =>
+        await CheckAsync((await server.GetAsync()).Api);
 
     [Fact]
     public Task Simulated_server_patches_single_fields() =>
@@ -49,8 +45,7 @@ public sealed class MergePatchTests(BareApiServers servers)
 
             await CheckIndependenceAsync(api, Manifest("patch-independent"));
             await CheckEarlierManagersAsync(api, Manifest("patch-earlier"));
-            await CheckOwnerOfMapAsync(api, Manifest("patch-map"), isInterrupted: false);
-            await CheckOwnerOfMapAsync(api, Manifest("patch-interrupted"), isInterrupted: true);
+            await CheckOwnerOfMapAsync(api, Manifest("patch-map"));
             await CheckConflictsAsync(api, Manifest("patch-conflicts"));
         }
     }
@@ -94,23 +89,12 @@ public sealed class MergePatchTests(BareApiServers servers)
     }
 
     /// <summary>The patch that created the map must not seem to share an annotation that was applied later.</summary>
-    /// <param name="isInterrupted">Whether the client stops before it has released the map.</param>
-    private static async Task CheckOwnerOfMapAsync(IKubernetesApi api, KubeObject manifest, bool isInterrupted)
+    private static async Task CheckOwnerOfMapAsync(IKubernetesApi api, KubeObject manifest)
     {
         var annotated = manifest.ToNode();
         annotated["metadata"]!["annotations"] = new JsonObject { ["applied"] = "1" };
         var live = await api.ApplyAsync(manifest, Git, default);
-        var first = live.ToAnnotationPatch("record", "1");
-        await (
-            isInterrupted && api is KubernetesHttpApi http
-                ? http.PatchAsync(
-                    live.Key,
-                    new() { ["metadata"] = first.ToNode()["metadata"]!.DeepClone() },
-                    ApplyOptions.WorkerPatch,
-                    default
-                )
-                : api.ApplyAsync(first, ApplyOptions.WorkerPatch, default)
-        );
+        await PatchAsync(api, live, "record", "1");
         await api.ApplyAsync(KubeObject.Of(manifest.Key.Type, annotated), Git, default);
 
         live = await PatchAsync(api, live, "record", null);

@@ -6,9 +6,9 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Integration.Applying;
 
-/// <summary>Kubernetes versions differ in which values of a pod template are atomic.</summary>
-[Collection(BareApiServers.Collection)]
-public sealed class PodTemplateRemovalTests(BareApiServers servers)
+/// <summary>The API server decides which values of a pod template are atomic.</summary>
+[Collection(BareApiServer.Collection)]
+public sealed class PodTemplateRemovalTests(BareApiServer server)
 {
     private const string StatefulSet = """
         {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "orders", "namespace": "default"},
@@ -45,11 +45,10 @@ public sealed class PodTemplateRemovalTests(BareApiServers servers)
         "containers 0 env 1 valueFrom secretKeyRef optional",
     ];
 
-    [SkippableTheory]
-    [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
-    public async Task Removed_part_of_an_atomic_value_is_one_difference_until_it_is_applied(bool isModern)
+    [SkippableFact]
+    public async Task Removed_part_of_an_atomic_value_is_one_difference_until_it_is_applied()
     {
-        var (_, api) = await servers.GetAsync(isModern);
+        var (_, api) = await server.GetAsync();
         var full = KubeObject.Of(ResourceType.StatefulSets, JsonNode.Parse(StatefulSet)!);
         foreach (var removal in Removals)
         {

@@ -21,18 +21,17 @@ namespace GitOpsKafka.Tests.Integration.Applying;
 /// Writes each optional field of a status full, reduced, full and reduced again. Each result must equal what the API
 /// server stores if the whole status is replaced. The resources are created by a worker and by client-side apply.
 /// </summary>
-[Collection(BareApiServers.Collection)]
-public sealed class StatusTransitionTests(BareApiServers servers, ITestOutputHelper output)
+[Collection(BareApiServer.Collection)]
+public sealed class StatusTransitionTests(BareApiServer server, ITestOutputHelper output)
 {
     private static IEnumerable<ResourceKind> Kinds =>
         ResourceKinds.All.Where(kind => Campaign.IsSoak || kind.Name is "GitSource" or "KafkaConnector");
 
-    [SkippableTheory]
-    [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
+    [SkippableFact]
     [Trait("Category", "Soak")]
-    public async Task Every_optional_field_can_be_emptied_omitted_and_restored(bool isModern)
+    public async Task Every_optional_field_can_be_emptied_omitted_and_restored()
     {
-        var (plane, api) = await servers.GetAsync(isModern);
+        var (plane, api) = await server.GetAsync();
         var transitions = Kinds
             .SelectMany(TransitionsOf)
             .Where(transition => Campaign.IsSoak || transition is { IsContainer: true, HasSiblings: false })
@@ -48,48 +47,26 @@ public sealed class StatusTransitionTests(BareApiServers servers, ITestOutputHel
         Assert.True(failures.Count == 0, string.Join('\n', failures));
     }
 
+    /// <summary>The patch that empties a map of the status owns its fields, so an apply alone keeps them.</summary>
     [SkippableFact]
-    public async Task Server_side_apply_alone_cannot_remove_a_condition_on_the_oldest_version()
+    public async Task Condition_that_a_patch_owns_is_removed()
     {
-        var dependencies = TestDependencies.Current;
-        Skip.If(
-            dependencies.HasModernKubernetes && dependencies.KubeBin == dependencies.Modern.KubeBin,
-            "Kubernetes 1.20 is not available; set KUBE_BIN to enable this test"
-        );
-        var (plane, api) = await servers.GetAsync(isModern: false);
-        var transitions = TransitionsOf(ResourceKinds.Get("GitSource"))
-            .Where(transition => transition is { Path: ["conditions"], HasSiblings: false })
-            .ToList();
-
-        var plain = new PlainApplyKubernetes(api);
-        var failures = await FindFailuresAsync(plane, plain, transitions, "plain", isClientSide: true);
-
-        Assert.Equal(transitions.Count, failures.Count);
-    }
-
-    /// <summary>Earlier releases left this state on Kubernetes 1.20, and every later write failed.</summary>
-    [SkippableTheory]
-    [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
-    public async Task Condition_that_an_earlier_release_could_not_remove_is_removed(bool isModern)
-    {
-        var (plane, api) = await servers.GetAsync(isModern);
+        var (plane, api) = await server.GetAsync();
         var live = await CreateAsync(plane, api, ResourceKinds.Get("GitSource"), "stuck");
-        var earlier = new StatusWriter(new PlainApplyKubernetes(api), TimeProvider.System);
-        await earlier.WriteAsync(live, StatusWith("Ready", "Stalled"), default);
-        await earlier.WriteAsync(live, StatusWith("Ready"), default);
+        var options = new ApplyOptions(MetadataKeys.StatusManager);
+        var patch = ApiBodies.ForStatusReplacement(StatusWith("Ready", "Stalled"), live.ResourceVersion);
+        await api.PatchStatusAsync(live.Key, patch, options, default);
+        var desired = live.ToApplyPatch("status", StatusWith("Ready"));
+        Assert.Equal("Ready Stalled", TypesOf(await new PlainApplyKubernetes(api).ApplyStatusAsync(desired, options, default)));
 
         // Without the last known state, only the response shows that a condition has remained.
-        var options = new ApplyOptions(MetadataKeys.StatusManager);
-        var written = await api.ApplyStatusAsync(live.ToApplyPatch("status", StatusWith("Ready")), options, default);
-
-        Assert.Equal("Ready", TypesOf(written));
+        Assert.Equal("Ready", TypesOf(await api.ApplyStatusAsync(desired, options, default)));
     }
 
-    [SkippableTheory]
-    [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
-    public async Task Each_writer_of_a_status_removes_only_its_own_conditions(bool isModern)
+    [SkippableFact]
+    public async Task Each_writer_of_a_status_removes_only_its_own_conditions()
     {
-        var (plane, api) = await servers.GetAsync(isModern);
+        var (plane, api) = await server.GetAsync();
         var writer = new StatusWriter(api, TimeProvider.System);
         var block = Conditions.Blocked(null, new BlockReason("Paused", "resume it"), generation: 1, writer.Now);
         foreach (var kind in Kinds)
@@ -115,11 +92,10 @@ public sealed class StatusTransitionTests(BareApiServers servers, ITestOutputHel
         }
     }
 
-    [SkippableTheory]
-    [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
-    public async Task Removal_keeps_the_precondition_and_the_conditions_of_other_controllers(bool isModern)
+    [SkippableFact]
+    public async Task Removal_keeps_the_precondition_and_the_conditions_of_other_controllers()
     {
-        var (plane, api) = await servers.GetAsync(isModern);
+        var (plane, api) = await server.GetAsync();
         var writer = new StatusWriter(api, TimeProvider.System);
         var created = await CreateAsync(plane, api, ResourceKinds.Get("GitSource"), "foreign");
         await writer.WriteAsync(created, StatusWith("Ready", "Stalled"), default);
@@ -133,12 +109,11 @@ public sealed class StatusTransitionTests(BareApiServers servers, ITestOutputHel
         Assert.Equal("Audited", TypesOf((await api.GetAsync(live.Key, default))!));
     }
 
-    [SkippableTheory]
-    [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
+    [SkippableFact]
     [Trait("Category", "Soak")]
-    public async Task Invalid_status_is_rejected_and_has_one_event_that_kubectl_describes(bool isModern)
+    public async Task Invalid_status_is_rejected_and_has_one_event_that_kubectl_describes()
     {
-        var (plane, api) = await servers.GetAsync(isModern);
+        var (plane, api) = await server.GetAsync();
         var live = await CreateAsync(plane, api, ResourceKinds.Get("GitSource"), "invalid");
         await using var services = new ServiceCollection()
             .AddLogging()
@@ -199,7 +174,7 @@ public sealed class StatusTransitionTests(BareApiServers servers, ITestOutputHel
         var states = new List<(JsonNode Status, string Expected)>();
         foreach (var status in (JsonNode[])[transition.Full.DeepClone(), transition.Reduced.DeepClone()])
         {
-            // Every real status replaces the default generation, which starts the fault of Kubernetes 1.20.
+            // Every real status replaces the default generation.
             if (transition.Path is not ["observedGeneration"])
                 status["observedGeneration"] = 1;
             // Every real record of a removal has a reason, and its writer's format of a time.

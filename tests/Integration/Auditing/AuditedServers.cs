@@ -14,7 +14,7 @@ public sealed class AuditedServers : IAsyncLifetime
     private KafkaBrokers? _brokers;
     private ConsoleProcess? _console;
 
-    public LivePlatform Platform { get; } = new OldServerPlatform();
+    public LivePlatform Platform { get; } = new LivePlatform();
 
     public KafkaBrokers Brokers => _brokers!;
 

@@ -30,11 +30,11 @@ internal sealed class CelServer : IAsyncDisposable
 {
     private static readonly CancellationToken None = CancellationToken.None;
 
-    private readonly ModernApiServer _server;
+    private readonly ControlPlane _server;
     private readonly Kubernetes _client;
     private readonly ConcurrentDictionary<ResourceKey, string> _resourceVersions = new();
 
-    private CelServer(ModernApiServer server) => (_server, _client) = (server, server.CreateClient());
+    private CelServer(ControlPlane server) => (_server, _client) = (server, server.CreateClient());
 
     public Kubectl Kubectl => _server.Kubectl;
 
@@ -42,7 +42,7 @@ internal sealed class CelServer : IAsyncDisposable
     /// <param name="manifests">The CRDs, and optionally the admission policies, as YAML.</param>
     public static async Task<CelServer> StartAsync(IEnumerable<string> manifests)
     {
-        var server = await ModernApiServer.StartStandaloneAsync(None);
+        var server = await ControlPlane.StartAsync(None);
         try
         {
             (await server.Kubectl.ApplyAsync(string.Join("---\n", manifests), None)).EnsureSuccess();

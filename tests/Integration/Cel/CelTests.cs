@@ -43,8 +43,8 @@ public sealed partial class CelTests(ITestOutputHelper output)
     public async Task Crd_constraints_reject_the_same_writes_as_the_rules_with_the_same_messages()
     {
         Skip.If(
-            TestDependencies.Current.ModernApiServerSkipReason is not null,
-            TestDependencies.Current.ModernApiServerSkipReason
+            TestDependencies.Current.ControlPlaneSkipReason is not null,
+            TestDependencies.Current.ControlPlaneSkipReason
         );
         await using var server = await CelServer.StartAsync(Crds);
         foreach (
@@ -96,8 +96,8 @@ public sealed partial class CelTests(ITestOutputHelper output)
     public async Task Crds_are_accepted_with_doubled_size_limits()
     {
         Skip.If(
-            TestDependencies.Current.ModernApiServerSkipReason is not null,
-            TestDependencies.Current.ModernApiServerSkipReason
+            TestDependencies.Current.ControlPlaneSkipReason is not null,
+            TestDependencies.Current.ControlPlaneSkipReason
         );
         var doubled = Crds.Select(text =>
                 SizeLimitPattern()
@@ -121,8 +121,8 @@ public sealed partial class CelTests(ITestOutputHelper output)
     public async Task Server_drops_no_field_of_the_crds_and_policies()
     {
         Skip.If(
-            TestDependencies.Current.ModernApiServerSkipReason is not null,
-            TestDependencies.Current.ModernApiServerSkipReason
+            TestDependencies.Current.ControlPlaneSkipReason is not null,
+            TestDependencies.Current.ControlPlaneSkipReason
         );
         string[] files = [.. Crds, Policies];
         await using var server = await CelServer.StartAsync(files);

@@ -42,8 +42,8 @@ public sealed class PolicyTests(ITestOutputHelper output)
     public async Task Policies_reject_the_same_writes_as_the_rules_with_the_same_messages()
     {
         Skip.If(
-            TestDependencies.Current.ModernApiServerSkipReason is not null,
-            TestDependencies.Current.ModernApiServerSkipReason
+            TestDependencies.Current.ControlPlaneSkipReason is not null,
+            TestDependencies.Current.ControlPlaneSkipReason
         );
         await using var server = await CelServer.StartAsync(CelTests.Crds);
         var writes = new ConcurrentBag<RuleInput>();
@@ -121,8 +121,8 @@ public sealed class PolicyTests(ITestOutputHelper output)
     public async Task Policy_allows_the_worker_to_revert_a_manual_change()
     {
         Skip.If(
-            TestDependencies.Current.ModernApiServerSkipReason is not null,
-            TestDependencies.Current.ModernApiServerSkipReason
+            TestDependencies.Current.ControlPlaneSkipReason is not null,
+            TestDependencies.Current.ControlPlaneSkipReason
         );
         await using var server = await CelServer.StartAsync(CelTests.Crds);
         (await server.Kubectl.ApplyAsync(UserManifest("scram-sha-512", "as-before"), None)).EnsureSuccess();
@@ -156,8 +156,8 @@ public sealed class PolicyTests(ITestOutputHelper output)
     public async Task Policy_allows_reverting_a_blocked_cluster_change()
     {
         Skip.If(
-            TestDependencies.Current.ModernApiServerSkipReason is not null,
-            TestDependencies.Current.ModernApiServerSkipReason
+            TestDependencies.Current.ControlPlaneSkipReason is not null,
+            TestDependencies.Current.ControlPlaneSkipReason
         );
         await using var server = await CelServer.StartAsync(CelTests.Crds);
         var servers = new ZooKeeperNodes { Replicas = 3, Storage = Samples.Prod.Spec.Controllers!.Storage };

@@ -302,10 +302,9 @@ public sealed class ChartRenderingTests : IDisposable
     }
 
     [SkippableTheory]
-    [InlineData("1.20.15", "policy/v1beta1")]
-    [InlineData("1.21.0-gke.100", "policy/v1")]
-    [InlineData("1.36.0", "policy/v1")]
-    public async Task Replicated_components_get_a_disruption_budget(string version, string apiVersion)
+    [InlineData("1.34.0-gke.100")]
+    [InlineData("1.36.0")]
+    public async Task Replicated_components_get_a_disruption_budget(string version)
     {
         var chart = await RenderAsync(
             "{reconciler: {replicas: 1}, worker: {replicas: 3}, podDisruptionBudget: {maxUnavailable: 50%}}",
@@ -314,7 +313,7 @@ public sealed class ChartRenderingTests : IDisposable
 
         var budgets = chart.OfKind("PodDisruptionBudget");
         Assert.Equal(["gitopskafka-webhook", "gitopskafka-worker"], budgets.Select(NameOf).Order());
-        Assert.All(budgets, budget => AssertIs(apiVersion, budget["apiVersion"]));
+        Assert.All(budgets, budget => AssertIs("policy/v1", budget["apiVersion"]));
         Assert.All(budgets, budget => AssertIs("50%", budget["spec"]!["maxUnavailable"]));
         Assert.NotNull(chart.Pod("worker")["affinity"]!["podAntiAffinity"]);
     }

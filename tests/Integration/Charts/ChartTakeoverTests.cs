@@ -23,7 +23,7 @@ public sealed class ChartTakeoverTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        var dependencies = TestDependencies.Current.Modern;
+        var dependencies = TestDependencies.Current;
         Skip.If(dependencies.ControlPlaneSkipReason is not null, dependencies.ControlPlaneSkipReason);
         _cluster = await ControlPlane.StartAsync(default, dependencies);
     }

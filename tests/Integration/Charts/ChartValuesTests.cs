@@ -64,9 +64,9 @@ public sealed class ChartValuesTests : IDisposable
     }
 
     [SkippableFact]
-    public async Task Kubernetes_before_1_20_is_rejected()
+    public async Task Kubernetes_before_1_34_is_rejected()
     {
-        var run = await _chart.TemplateAsync("{}", "--kube-version=1.19.16");
+        var run = await _chart.TemplateAsync("{}", "--kube-version=1.33.7");
 
         Assert.Contains("chart requires kubeVersion", run.Error, StringComparison.Ordinal);
     }

@@ -5,9 +5,9 @@ using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
 namespace GitOpsKafka.Tests.Integration.External;
 
 /// <summary>Manages a broker through each of its listeners, and checks the result with Kafka's own tools.</summary>
-[Collection(OldServerCollection.Name)]
+[Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ExternalAuthenticationTests(OldServerPlatform platform, ITestOutputHelper output)
+public sealed class ExternalAuthenticationTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private static readonly Dictionary<string, SecuredListener> Listeners = Enum.GetValues<SecuredListener>()

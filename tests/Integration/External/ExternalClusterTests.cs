@@ -13,8 +13,8 @@ using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
 namespace GitOpsKafka.Tests.Integration.External;
 
 /// <summary>Adopts a broker that GitOpsKafka does not run, as the guide describes.</summary>
-[Collection(OldServerCollection.Name)]
-public sealed class ExternalClusterTests(OldServerPlatform platform, ITestOutputHelper output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class ExternalClusterTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const SecuredListener Listener = SecuredListener.ScramSha512;

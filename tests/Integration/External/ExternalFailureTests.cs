@@ -11,9 +11,9 @@ namespace GitOpsKafka.Tests.Integration.External;
 /// Tests that a failed connection names its cause, and that the cluster and a pending topic recover when only that
 /// cause is fixed. No process restarts, and the cluster resource never changes.
 /// </summary>
-[Collection(OldServerCollection.Name)]
+[Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ExternalFailureTests(OldServerPlatform platform, ITestOutputHelper output)
+public sealed class ExternalFailureTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const SecuredListener Listener = SecuredListener.ScramSha512;

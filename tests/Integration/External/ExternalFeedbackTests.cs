@@ -8,9 +8,9 @@ using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
 namespace GitOpsKafka.Tests.Integration.External;
 
 /// <summary>Follows the statuses on a real Gitea and the notifications through the adoption of a real broker.</summary>
-[Collection(OldServerCollection.Name)]
+[Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ExternalFeedbackTests(OldServerPlatform platform, ITestOutputHelper output)
+public sealed class ExternalFeedbackTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const SecuredListener Listener = SecuredListener.ScramSha256;

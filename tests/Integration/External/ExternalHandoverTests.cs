@@ -8,8 +8,8 @@ using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
 namespace GitOpsKafka.Tests.Integration.External;
 
 /// <summary>Reorganizes the resources of a cluster that allows deletion. Kafka's metadata log is the oracle.</summary>
-[Collection(OldServerCollection.Name)]
-public sealed class ExternalHandoverTests(OldServerPlatform platform, ITestOutputHelper output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class ExternalHandoverTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const SecuredListener Listener = SecuredListener.ScramSha512;

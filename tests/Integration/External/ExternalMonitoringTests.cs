@@ -13,9 +13,9 @@ using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
 namespace GitOpsKafka.Tests.Integration.External;
 
 /// <summary>Monitors a broker that GitOpsKafka does not run, with only the permissions that the guides list.</summary>
-[Collection(OldServerCollection.Name)]
+[Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ExternalMonitoringTests(OldServerPlatform platform, ITestOutputHelper output)
+public sealed class ExternalMonitoringTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const SecuredListener Listener = SecuredListener.ScramSha512;

@@ -9,8 +9,8 @@ using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
 namespace GitOpsKafka.Tests.Integration.External;
 
 /// <summary>Tests that <c>plan --with-kafka</c> says what a real broker will do.</summary>
-[Collection(OldServerCollection.Name)]
-public sealed class ExternalPlanTests(OldServerPlatform platform, ITestOutputHelper output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class ExternalPlanTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const string Archive = "archive";

@@ -8,9 +8,9 @@ using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
 namespace GitOpsKafka.Tests.Integration.External;
 
 /// <summary>Tests a broker that rejects topic settings and denies operations, as a managed service does.</summary>
-[Collection(OldServerCollection.Name)]
+[Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ExternalRejectionTests(OldServerPlatform platform, ITestOutputHelper output)
+public sealed class ExternalRejectionTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const SecuredListener Listener = SecuredListener.ScramSha256;

@@ -13,9 +13,9 @@ using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
 namespace GitOpsKafka.Tests.Integration.External;
 
 /// <summary>Manages a real broker through a proxy that offers only the API versions of an older server.</summary>
-[Collection(OldServerCollection.Name)]
+[Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class OlderBrokerTests(OldServerPlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
+public sealed class OlderBrokerTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const string Monitoring =
         "monitoring: {canary: {enabled: true, timeout: 30s}, objectives: {availability: 50}}";

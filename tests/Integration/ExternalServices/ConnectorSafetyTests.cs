@@ -9,9 +9,9 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration.ExternalServices;
 
 /// <summary>Tests renames, errors with secrets and outages on a real Connect worker, with the whole product.</summary>
-[Collection(OldServerCollection.Name)]
+[Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ConnectorSafetyTests(OldServerPlatform platform, ITestOutputHelper output)
+public sealed class ConnectorSafetyTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const string FileSource = "org.apache.kafka.connect.file.FileStreamSourceConnector";

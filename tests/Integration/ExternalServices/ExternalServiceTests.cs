@@ -17,9 +17,9 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration.ExternalServices;
 
 /// <summary>Adopts a real Connect worker and a real registry behind an HTTPS gateway, with the whole product.</summary>
-[Collection(OldServerCollection.Name)]
+[Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ExternalServiceTests(OldServerPlatform platform, ITestOutputHelper output)
+public sealed class ExternalServiceTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const string ConnectKind = "ExternalKafkaConnect";

@@ -10,9 +10,9 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration.ExternalServices;
 
 /// <summary>Replaces a real registry with an empty one behind the same URL, with the whole product.</summary>
-[Collection(OldServerCollection.Name)]
+[Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class LostSchemaIdTests(OldServerPlatform platform, ITestOutputHelper output)
+public sealed class LostSchemaIdTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const string Lost = "SchemaIdsLost";

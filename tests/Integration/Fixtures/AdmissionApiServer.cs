@@ -8,7 +8,7 @@ namespace GitOpsKafka.Tests.Integration.Fixtures;
 /// A real API server that calls the real webhook over TLS. No reconciler or worker runs, so tests can create any
 /// resource without side effects.
 /// </summary>
-public abstract class AdmissionApiServer(bool isModern) : IAsyncLifetime
+public sealed class AdmissionApiServer : IAsyncLifetime
 {
     private static readonly CancellationToken None = CancellationToken.None;
 
@@ -34,13 +34,12 @@ public abstract class AdmissionApiServer(bool isModern) : IAsyncLifetime
 
     private readonly TempFolder _folder = new("judged-server");
     private ControlPlane? _controlPlane;
-    private ModernApiServer? _modernServer;
 
     /// <summary>The reason why the tests cannot run on this machine, or null if they can.</summary>
     public string? SkipReason { get; } =
-        isModern ? TestDependencies.Current.ModernApiServerSkipReason : TestDependencies.Current.ControlPlaneSkipReason;
+        TestDependencies.Current.ControlPlaneSkipReason;
 
-    public Kubectl Kubectl => _modernServer?.Kubectl ?? _controlPlane!.Kubectl;
+    public Kubectl Kubectl => _controlPlane!.Kubectl;
 
     /// <summary>The product's client for the API server.</summary>
     public KubernetesHttpApi Api { get; private set; } = null!;
@@ -55,8 +54,6 @@ public abstract class AdmissionApiServer(bool isModern) : IAsyncLifetime
         if (SkipReason is not null)
             return;
         _controlPlane = await ControlPlane.StartAsync(None);
-        if (isModern)
-            _modernServer = await ModernApiServer.StartBehindAsync(_controlPlane, None);
         Api = new KubernetesHttpApi(
             Options.Create(new KubernetesApiOptions { Kubeconfig = Kubectl.KubeconfigPath }),
             TimeProvider.System,
@@ -86,7 +83,7 @@ public abstract class AdmissionApiServer(bool isModern) : IAsyncLifetime
         Webhook = new WebhookProcess(_folder.Path, Ca);
         await Webhook.StartAsync(
             Kubectl,
-            isModern ? await RenderCelWebhookConfigurationAsync() : WebhookAddress.ValidatingConfiguration,
+            await RenderCelWebhookConfigurationAsync(),
             None
         );
     }
@@ -94,7 +91,7 @@ public abstract class AdmissionApiServer(bool isModern) : IAsyncLifetime
     public async Task DisposeAsync()
     {
         Api?.Dispose();
-        foreach (var server in new IAsyncDisposable?[] { Webhook, _modernServer, _controlPlane })
+        foreach (var server in new IAsyncDisposable?[] { Webhook, _controlPlane })
         {
             if (server is not null)
                 await server.DisposeAsync();
@@ -103,28 +100,15 @@ public abstract class AdmissionApiServer(bool isModern) : IAsyncLifetime
         _folder.Dispose();
     }
 
-    /// <summary>
-    /// Returns the webhook configuration for newer servers, which use match conditions to skip the reviews that no rule
-    /// needs.
-    /// </summary>
+    /// <summary>Returns the webhook configuration whose match conditions skip the reviews that no rule needs.</summary>
     private async Task<string> RenderCelWebhookConfigurationAsync() =>
         (await Kubectl.GetAsync(None, "kustomize", CelOverlay.Write(_folder)))
             .Split("\n---\n")
             .Single(manifest => manifest.Contains("kind: ValidatingWebhookConfiguration\n", StringComparison.Ordinal));
 }
 
-public sealed class OldAdmissionApiServer() : AdmissionApiServer(isModern: false);
-
-public sealed class ModernAdmissionApiServer() : AdmissionApiServer(isModern: true);
-
 [CollectionDefinition(Name)]
-public sealed class OldAdmissionCollection : ICollectionFixture<OldAdmissionApiServer>
+public sealed class AdmissionCollection : ICollectionFixture<AdmissionApiServer>
 {
-    public const string Name = "Kubernetes 1.20 and a webhook";
-}
-
-[CollectionDefinition(Name)]
-public sealed class ModernAdmissionCollection : ICollectionFixture<ModernAdmissionApiServer>
-{
-    public const string Name = "Kubernetes 1.36 custom resources and a webhook";
+    public const string Name = "Kubernetes and a webhook";
 }

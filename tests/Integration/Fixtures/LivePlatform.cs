@@ -13,7 +13,7 @@ namespace GitOpsKafka.Tests.Integration.Fixtures;
 /// The whole product on real servers: a Kubernetes control plane, Apache Kafka, a Git server with TLS, and the three
 /// product processes, started as users start them.
 /// </summary>
-public abstract class LivePlatform(bool isModern) : IAsyncLifetime
+public class LivePlatform : IAsyncLifetime
 {
     /// <summary>The URL in the links of commit statuses. No test opens it.</summary>
     public const string ConsoleUrl = "https://console.example.com";
@@ -23,7 +23,6 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
     private readonly TempFolder _folder = new("live-platform");
     private readonly byte[] _hookSecret = Encoding.ASCII.GetBytes(RandomNumberGenerator.GetHexString(32));
     private ControlPlane? _controlPlane;
-    private ModernApiServer? _modernServer;
     private FakeKubelet? _pods;
     private GitServer? _git;
     private KafkaBrokers? _brokers;
@@ -31,12 +30,9 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
 
     /// <summary>The reason why the tests cannot run on this machine, or null if they can.</summary>
     public string? SkipReason { get; } =
-        (isModern ? TestDependencies.Current.Modern : TestDependencies.Current) is var parts
-            ? parts.ControllersSkipReason
-                ?? (isModern && !parts.HasModernKubernetes ? parts.ModernApiServerSkipReason : null)
-                ?? parts.KafkaSkipReason
-                ?? parts.GitHttpsSkipReason
-            : null;
+        TestDependencies.Current.ControllersSkipReason
+        ?? TestDependencies.Current.KafkaSkipReason
+        ?? TestDependencies.Current.GitHttpsSkipReason;
 
     /// <summary>Further arguments for the reconciler and the worker. Set them before the platform starts.</summary>
     public IReadOnlyList<string> ExtraArguments { get; set; } = [];
@@ -50,9 +46,9 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
     /// <summary>Further properties of the real brokers; null for none.</summary>
     public IReadOnlyDictionary<string, string>? BrokerConfig { get; init; }
 
-    public string Kubeconfig => _modernServer?.KubeconfigPath ?? _controlPlane!.KubeconfigPath;
+    public string Kubeconfig => _controlPlane!.KubeconfigPath;
 
-    public Kubectl Kubectl => _modernServer?.Kubectl ?? _controlPlane!.Kubectl;
+    public Kubectl Kubectl => _controlPlane!.Kubectl;
 
     public ControlPlane Plane => _controlPlane!;
 
@@ -79,8 +75,8 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
     /// <summary>The events that have arrived on the event topic so far.</summary>
     internal EventTopicRecorder Events { get; private set; } = null!;
 
-    /// <summary>Receives the spans of the reconciler and the worker. The modern platform runs without tracing.</summary>
-    internal OtlpReceiver? Collector { get; private set; }
+    /// <summary>Receives the spans of the reconciler and the worker.</summary>
+    internal OtlpReceiver Collector { get; private set; } = null!;
 
     internal TestAuditLog AuditLog => new(Kafka.BootstrapServers);
 
@@ -105,7 +101,6 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
                 _pods,
                 _brokers,
                 _git,
-                _modernServer,
                 _controlPlane,
             }
         )
@@ -176,12 +171,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
 
     private async Task StartKubernetesAsync()
     {
-        _controlPlane = await ControlPlane.StartAsync(
-            None,
-            isModern ? TestDependencies.Current.Modern : TestDependencies.Current
-        );
-        if (isModern && !TestDependencies.Current.HasModernKubernetes)
-            _modernServer = await ModernApiServer.StartBehindAsync(_controlPlane, None);
+        _controlPlane = await ControlPlane.StartAsync(None);
         _pods = FakeKubelet.Start(_controlPlane.KubeconfigPath);
         (
             await Kubectl.RunAsync(
@@ -230,7 +220,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
             Kafka.BootstrapServers,
             .. ExtraArguments,
         ];
-        Collector = isModern ? null : await OtlpReceiver.StartAsync();
+        Collector = await OtlpReceiver.StartAsync();
         Reconciler = new ProductProcess(
             "reconciler",
             _folder.Path,
@@ -246,7 +236,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
             ]
         )
         {
-            CollectorUrl = Collector?.Url,
+            CollectorUrl = Collector.Url,
         };
         // No node loads certificates here, so the worker checks them at the same short interval whether or not a reload
         // is pending.
@@ -267,7 +257,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
             ]
         )
         {
-            CollectorUrl = Collector?.Url,
+            CollectorUrl = Collector.Url,
         };
         Webhook = new WebhookProcess(_folder.Path, Plane.Ca);
         await Task.WhenAll(
@@ -319,18 +309,8 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
         ];
 }
 
-public sealed class OldServerPlatform() : LivePlatform(isModern: false);
-
-public sealed class ModernServerPlatform() : LivePlatform(isModern: true);
-
 [CollectionDefinition(Name)]
-public sealed class OldServerCollection : ICollectionFixture<OldServerPlatform>
+public sealed class LivePlatformCollection : ICollectionFixture<LivePlatform>
 {
-    public const string Name = "Kubernetes 1.20";
-}
-
-[CollectionDefinition(Name)]
-public sealed class ModernServerCollection : ICollectionFixture<ModernServerPlatform>
-{
-    public const string Name = "Kubernetes of today";
+    public const string Name = "Kubernetes and a platform";
 }

@@ -10,7 +10,7 @@ namespace GitOpsKafka.Tests.Integration.Fixtures;
 /// <summary>
 /// Runs the collections that share servers first, because they take minutes and a single class takes seconds. The
 /// default order is random, so a long collection could start after all others have finished. Among the collections that
-/// share servers, the crash tests and the old server take longest, and they also sort first by name.
+/// share servers, the crash tests and the live platform take longest, and they also sort first by name.
 /// </summary>
 public sealed class LongestFirst : ITestCollectionOrderer
 {

@@ -101,13 +101,13 @@ internal sealed class RealPlatform : IGeneratedPlatform, IAsyncDisposable
     /// <summary>
     /// Resets the shared servers that the history needs, and prepares the nodes of its KafkaClusters.
     /// </summary>
-    public async Task StartAsync(ReplayServers shared, RequiredServers required, bool isModern)
+    public async Task StartAsync(ReplayServers shared, RequiredServers required)
     {
         Assert.Empty(required.Obstacles);
         var git = shared.GetGitAsync();
         var eventBroker = shared.GetEventBrokerAsync();
         var external = Task.WhenAll(required.Hosts.Select(host => ResetAsync(shared, host, required.ExternalBrokers)));
-        _kubernetes = await shared.GetKubernetesAsync(isModern);
+        _kubernetes = await shared.GetKubernetesAsync();
         await _kubernetes.ResetAsync();
         foreach (var (key, (nodes, version)) in required.Clusters)
             await AddClusterAsync(key, nodes, version);

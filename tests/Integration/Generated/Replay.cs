@@ -14,11 +14,11 @@ internal sealed class Replay(GeneratedHistory history, RequiredServers required,
     private string _trace = "";
 
     /// <returns>What the oracles find on the real servers, and how those differ from the simulator.</returns>
-    public async Task<List<string>> RunAsync(ReplayServers servers, bool isModern)
+    public async Task<List<string>> RunAsync(ReplayServers servers)
     {
         await using var platform = new RealPlatform();
         await Task.WhenAll(
-            platform.StartAsync(servers, required, isModern),
+            platform.StartAsync(servers, required),
             Task.Factory.StartNew(Simulate, default, TaskCreationOptions.LongRunning, TaskScheduler.Default)
         );
         var real = new ObservedPlatform(platform, required.Hosts);

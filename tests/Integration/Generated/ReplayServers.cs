@@ -41,11 +41,11 @@ public sealed class ReplayServers : IAsyncLifetime
     internal Task<RealKafka> GetKafkaAsync(string host, int brokers) =>
         GetAsync($"{host} with {brokers} brokers", async () => Own(await ExternalKafka.StartAsync(host, brokers)));
 
-    internal Task<RealKubernetes> GetKubernetesAsync(bool isModern) =>
-        GetAsync(isModern ? "modern kubernetes" : "oldest kubernetes", async () =>
+    internal Task<RealKubernetes> GetKubernetesAsync() =>
+        GetAsync("kubernetes", async () =>
         {
             var kubernetes = Own(new RealKubernetes());
-            await kubernetes.StartAsync(isModern ? TestDependencies.Current.Modern : TestDependencies.Current);
+            await kubernetes.StartAsync();
             return kubernetes;
         });
 

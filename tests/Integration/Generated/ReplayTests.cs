@@ -15,7 +15,6 @@ public sealed class ReplayTests(ReplayServers servers, ITestOutputHelper output)
     private const int SoakSeeds = 50;
     private const int SoakParts = 5;
 
-    /// <summary>The odd seeds run on the oldest version of Kubernetes, and the even seeds on the newest.</summary>
     public static TheoryData<string, int> Seeds
     {
         get
@@ -52,18 +51,16 @@ public sealed class ReplayTests(ReplayServers servers, ITestOutputHelper output)
         history = WithFirstHead(history);
         var required = RequiredServers.Of(history);
         required.ExternalBrokers = externalBrokers;
-        var isModern = seed % 2 == 0;
         Skip.If(servers.SkipReason is not null, servers.SkipReason);
-        Skip.If(isModern && !TestDependencies.Current.HasModernKubernetes, "Kubernetes 1.34 is not installed.");
         var registrySkipReason = TestDependencies.Current.ApicurioSkipReason;
         Skip.If(required.Hosts.Contains(ExternalHosts.Registry) && registrySkipReason is not null, registrySkipReason);
-        output.WriteLine($"{history.Name} on the {(isModern ? "newest" : "oldest")} version of Kubernetes");
+        output.WriteLine(history.Name);
         foreach (var (index, step) in history.Steps.Index())
             output.WriteLine($"commit {index + 1}: {step.Description}");
 
         var artifacts = Path.Combine("artifacts", "replays", $"{seed}");
         var replay = new Replay(history, required, seed, Path.Combine(Checkout.Root, artifacts));
-        var failures = await replay.RunAsync(servers, isModern);
+        var failures = await replay.RunAsync(servers);
 
         Assert.True(
             failures.Count == 0,

@@ -6,10 +6,7 @@ namespace GitOpsKafka.Tests.Integration.Generated;
 /// <summary>The short replay of the default run.</summary>
 public sealed class SampleReplayTests(ReplayServers servers, ITestOutputHelper output) : IClassFixture<ReplayServers>
 {
-    /// <summary>
-    /// This history sets and removes an object. Its odd seed selects Kubernetes 1.20, which turns an object whose
-    /// last field server-side apply removes into null.
-    /// </summary>
+    /// <summary>This history sets and removes an object.</summary>
     [SkippableFact]
     public Task Edits_of_an_optional_object_match_the_simulator() =>
         ReplayTests.ReplayAsync(

@@ -149,11 +149,11 @@ public abstract class AdoptionTests(LivePlatform platform, ITestOutputHelper out
 }
 
 /// <summary>Has its own platform, because one commit may not prune as many resources as it creates.</summary>
-public sealed class SmallAdoptionTests(OldServerPlatform platform, ITestOutputHelper output)
+public sealed class SmallAdoptionTests(LivePlatform platform, ITestOutputHelper output)
     : AdoptionTests(platform, output, topics: 25, principals: 14),
-        IClassFixture<OldServerPlatform>;
+        IClassFixture<LivePlatform>;
 
 [Trait("Category", "Soak")]
-public sealed class LargeAdoptionTests(ModernServerPlatform platform, ITestOutputHelper output)
+public sealed class LargeAdoptionTests(LivePlatform platform, ITestOutputHelper output)
     : AdoptionTests(platform, output, topics: 500, principals: 100),
-        IClassFixture<ModernServerPlatform>;
+        IClassFixture<LivePlatform>;

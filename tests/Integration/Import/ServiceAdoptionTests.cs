@@ -11,9 +11,9 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration.Import;
 
 /// <summary>Imports a real Connect worker and a real registry behind HTTPS gateways, and lets the product manage them.</summary>
-[Collection(OldServerCollection.Name)]
+[Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ServiceAdoptionTests(OldServerPlatform platform, ITestOutputHelper output)
+public sealed class ServiceAdoptionTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const string Secret = "opensesame";

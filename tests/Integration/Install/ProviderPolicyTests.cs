@@ -59,7 +59,7 @@ public sealed class ProviderPolicyTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        var dependencies = TestDependencies.Current.Modern;
+        var dependencies = TestDependencies.Current;
         var skipReason = dependencies.ControlPlaneSkipReason ?? dependencies.ControllersSkipReason;
         Skip.If(skipReason is not null, skipReason);
         _cluster = await ControlPlane.StartAsync(default, dependencies);

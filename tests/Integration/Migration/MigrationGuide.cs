@@ -30,7 +30,7 @@ internal sealed partial class MigrationGuide(LivePlatform platform, ITestOutputH
             exec 2>&1
             set -eo pipefail
             gitopskafka() { dotnet "{{Checkout.GetProgramPath("cli")}}" "$@"; }
-            kubectl() { "{{TestDependencies.Current.Modern.Kubectl}}" "$@"; }
+            kubectl() { "{{TestDependencies.Current.Kubectl}}" "$@"; }
             PATH="{{kafka.Home}}/bin:{{Path.GetDirectoryName(kafka.Java)}}:$PATH"
 
             """;

@@ -10,7 +10,7 @@ public sealed class MigrationServers : IAsyncLifetime
 {
     private SecuredKafka? _newCluster;
 
-    public LivePlatform Platform { get; } = new ModernServerPlatform();
+    public LivePlatform Platform { get; } = new LivePlatform();
 
     internal SecuredKafka NewCluster => _newCluster!;
 

@@ -101,7 +101,6 @@ public sealed class BudgetRaceTests(BudgetRaceTests.Servers platform, ITestOutpu
     /// <summary>A change that has lost waits for room before it fails, by default for 2 minutes.</summary>
     public sealed class Servers : LivePlatform
     {
-        public Servers()
-            : base(isModern: false) => WorkerArguments = ["--Worker:DependencyTimeout", "00:00:15"];
+        public Servers() => WorkerArguments = ["--Worker:DependencyTimeout", "00:00:15"];
     }
 }

@@ -28,7 +28,7 @@ public sealed class GeneratedPolicyTests(ITestOutputHelper output)
 
     private async Task RunAsync(PolicyScenario scenario)
     {
-        var platform = new OldServerPlatform
+        var platform = new LivePlatform
         {
             BrokerCount = PolicyScenario.Brokers,
             BrokerConfig = new Dictionary<string, string>(scenario.Defaults)

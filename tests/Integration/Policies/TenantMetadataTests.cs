@@ -56,7 +56,7 @@ public sealed class TenantMetadataTests
               users: {forbiddenAcls: [{type: topic, operations: [Delete]}]}
         """;
 
-    private readonly ModernServerPlatform _platform = new()
+    private readonly LivePlatform _platform = new()
     {
         BrokerConfig = new Dictionary<string, string>
         {

@@ -18,8 +18,8 @@ namespace GitOpsKafka.Tests.Integration.Schemas;
 /// Removes and empties each optional object and list in the example of every kind. The result must equal a resource
 /// that was created without it.
 /// </summary>
-[Collection(BareApiServers.Collection)]
-public sealed class FieldRemovalTests(BareApiServers servers, ITestOutputHelper output)
+[Collection(BareApiServer.Collection)]
+public sealed class FieldRemovalTests(BareApiServer server, ITestOutputHelper output)
 {
     private const string Owned = """
         apiVersion: gitopskafka.io/v1alpha1
@@ -36,11 +36,10 @@ public sealed class FieldRemovalTests(BareApiServers servers, ITestOutputHelper 
         spec: {connection: {url: "https://registry.example.com", tls: {}}}
         """;
 
-    [SkippableTheory]
-    [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
-    public async Task Optional_objects_can_be_removed_and_emptied_in_every_kind(bool isModern)
+    [SkippableFact]
+    public async Task Optional_objects_can_be_removed_and_emptied_in_every_kind()
     {
-        var (_, api) = await servers.GetAsync(isModern);
+        var (_, api) = await server.GetAsync();
         var examples = Directory
             .GetFiles(Path.Combine(Checkout.Root, "docs", "examples"))
             .Select(File.ReadAllText)
@@ -58,18 +57,15 @@ public sealed class FieldRemovalTests(BareApiServers servers, ITestOutputHelper 
         output.WriteLine($"{cases.Count} reductions");
         Assert.Equal(ResourceKinds.All.Length, examples.DistinctBy(example => example.Key.Type).Count());
         await AssertOwnershipIsKeptAsync(api, Parse(Owned).First());
-        // Kubernetes 1.20 ignores the keys of lists in a kind that has an int-or-string field.
-        if (isModern)
-            await AssertForeignListenerIsKeptAsync(api, examples.First(item => item.Key.Type.Kind == "KafkaCluster"));
+        await AssertForeignListenerIsKeptAsync(api, examples.First(item => item.Key.Type.Kind == "KafkaCluster"));
         foreach (var example in examples.Where(example => ReportsRejections(example.Key.Type.Kind)))
             await AssertRejectionIsMergedAsync(api, Renamed(example, "rejected"));
     }
 
-    [SkippableTheory]
-    [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
-    public async Task Adopted_object_is_removed_although_kubectl_shares_it(bool isModern)
+    [SkippableFact]
+    public async Task Adopted_object_is_removed_although_kubectl_shares_it()
     {
-        var (_, api) = await servers.GetAsync(isModern);
+        var (_, api) = await server.GetAsync();
         var full = Renamed(Parse(Owned).First(), "adopted");
         await api.ApplyAsync(full, new ApplyOptions("kubectl"), default);
         var adopted = await WriteAsync(api, full);
@@ -85,7 +81,6 @@ public sealed class FieldRemovalTests(BareApiServers servers, ITestOutputHelper 
     private static bool ReportsRejections(string kind) =>
         kind == "GitSource" || kind.StartsWith("External", StringComparison.Ordinal);
 
-    /// <summary>Kubernetes 1.20 merges the conditions of two field managers only for some schemas.</summary>
     private static async Task AssertRejectionIsMergedAsync(KubernetesHttpApi api, KubeObject resource)
     {
         var writer = new StatusWriter(api, TimeProvider.System);

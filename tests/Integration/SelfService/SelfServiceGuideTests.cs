@@ -7,8 +7,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Integration.SelfService;
 
 /// <summary>Follows the self-service guide from an empty namespace to working clients.</summary>
-[Collection(OldServerCollection.Name)]
-public sealed class SelfServiceGuideTests(OldServerPlatform platform, ITestOutputHelper output)
+[Collection(LivePlatformCollection.Name)]
+public sealed class SelfServiceGuideTests(LivePlatform platform, ITestOutputHelper output)
     : LiveTests(platform, output)
 {
     private const string Orders = "shop.orders";

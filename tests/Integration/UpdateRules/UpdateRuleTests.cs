@@ -14,8 +14,8 @@ namespace GitOpsKafka.Tests.Integration.UpdateRules;
 /// Compares <c>plan</c> and a pass of the reconciler with what kubectl gets from the real webhook, for every rule that
 /// compares the old and the new resource. <see cref="UpdateRuleWorkerTests"/> adds real Git and the worker.
 /// </summary>
-public sealed class UpdateRuleTests(OldAdmissionApiServer server, ITestOutputHelper output)
-    : IClassFixture<OldAdmissionApiServer>
+public sealed class UpdateRuleTests(AdmissionApiServer server, ITestOutputHelper output)
+    : IClassFixture<AdmissionApiServer>
 {
     [SkippableFact]
     [Trait("Category", "Soak")]

@@ -24,7 +24,7 @@ public sealed class UpdateRuleWorkerTests(ITestOutputHelper output) : IAsyncLife
         ["KG-05"] = "ResetIdReused",
     };
 
-    private readonly OldServerPlatform _platform = new()
+    private readonly LivePlatform _platform = new()
     {
         ExtraArguments = [.. UnreachableServers()],
         WorkerArguments = ["--Worker:DependencyTimeout=00:00:05"],

@@ -89,11 +89,6 @@ public sealed class ResetHistoryTests
     public void New_attempt_ends_an_approval_that_another_field_manager_owns() =>
         Run(async group =>
         {
-            group.Platform.DecoratePorts = (_, _, ports) =>
-                ports with
-                {
-                    Kubernetes = new EarlierKubernetes(ports.Kubernetes),
-                };
             group.HasCluster = true;
             await group.PushAsync(Reset("old", to: "latest"));
             await WaitAsync(group, minutes: 1);

@@ -33,7 +33,7 @@ public sealed class PlanObstacleTests : IDisposable
         cluster["spec"]!["brokers"]!["template"] = JsonNode.Parse(
             """
             {"topologySpreadConstraints": [
-              {"maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule", "minDomains": 3}]}
+              {"maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule", "matchLabelKeys": ["app"]}]}
             """
         );
         _harness.Write("platform/orders.yaml", YamlText.Write(World.Desired(cluster.ToJsonString()).Manifest.Json));

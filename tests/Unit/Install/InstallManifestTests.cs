@@ -28,7 +28,7 @@ public sealed partial class InstallManifestTests
     public static TheoryData<string> Workloads => [.. Templates().Select(template => template.Name)];
 
     /// <summary>
-    /// The namespace enforces this standard on Kubernetes 1.25 and later. Source:
+    /// The namespace enforces this standard. Source:
     /// https://kubernetes.io/docs/concepts/security/pod-security-standards/#restricted.
     /// </summary>
     [Theory]

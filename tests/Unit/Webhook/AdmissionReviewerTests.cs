@@ -155,7 +155,7 @@ public sealed class AdmissionReviewerTests
     }
 
     /// <summary>
-    /// Kubernetes 1.30 and later also allow this (validation ratcheting), because the object's labels and finalizers
+    /// The API server also allows this (validation ratcheting), because the object's labels and finalizers
     /// must remain editable.
     /// </summary>
     [Fact]

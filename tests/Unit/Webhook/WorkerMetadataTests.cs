@@ -2,8 +2,6 @@ using System.Buffers;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
@@ -160,26 +158,17 @@ public sealed class WorkerMetadataTests
     }
 
     [Theory]
-    [InlineData("7", "f:metadata", null)]
-    [InlineData("7", "f:spec", "only a worker may use the field manager gitopskafka;")]
-    [InlineData("6", "f:metadata", "try again")]
-    public void Field_managers_are_compared_with_the_cache_if_the_old_object_omits_them(
-        string cachedVersion,
-        string claimedField,
-        string? denial
-    )
+    [InlineData("f:metadata", "f:metadata", null)]
+    [InlineData("f:metadata", "f:spec", "only a worker may use the field manager gitopskafka;")]
+    [InlineData(null, "f:metadata", "only a worker may use the field manager gitopskafka;")]
+    public void Field_managers_are_compared_with_the_old_object(string? oldField, string claimedField, string? denial)
     {
-        var type = ResourceKinds.Get("KafkaTopic").Type;
-        var cached = ListedObjects.Copy(type, JsonElement.Parse(Topic(cachedVersion, "f:metadata")));
         var reviewer = new AdmissionReviewer(
             () => NoRelatedResources.Instance,
             UpdatePreview.None,
             new FakeTimeProvider()
-        )
-        {
-            Observe = () => UncachedObserver.ToObservedState([cached], [type]),
-        };
-        var review = Reviews.Update(Topic("7", ownedField: null), Topic("7", claimedField), "KafkaTopic");
+        );
+        var review = Reviews.Update(Topic(oldField), Topic(claimedField), "KafkaTopic");
 
         var response = reviewer.Review(new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes(review)));
 
@@ -187,10 +176,9 @@ public sealed class WorkerMetadataTests
         if (denial is not null)
             Assert.Contains(denial, response.Message());
 
-        static string Topic(string version, string? ownedField)
+        static string Topic(string? ownedField)
         {
             var topic = JsonNode.Parse(Reviews.Orders)!;
-            topic["metadata"]!["resourceVersion"] = version;
             if (ownedField is not null)
                 topic["metadata"]!["managedFields"] = JsonNode.Parse(
                     $$"""[{"manager": "gitopskafka", "operation": "Apply", "fieldsV1": {"{{ownedField}}": {} } }]"""

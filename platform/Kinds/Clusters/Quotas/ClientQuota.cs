@@ -32,10 +32,6 @@ public sealed record ClientQuota
     [MinLength(1), MaxLength(64), Description("An IP address, or <default>. Cannot be combined with user or clientId.")]
     public string? Ip { get; init; }
 
-    /// <remarks>
-    /// The rates are no <see cref="Quantity"/>, because Kubernetes 1.20 does not merge the conditions of a kind with an
-    /// int-or-string field. An ExternalKafkaCluster has conditions of two field managers.
-    /// </remarks>
     [Description("Maximum bytes per second produced to each broker, as a Kubernetes quantity such as 10Mi.")]
     public ConfigValue? ProducerByteRate { get; init; }
 

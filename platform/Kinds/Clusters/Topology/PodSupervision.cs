@@ -31,7 +31,7 @@ public sealed record PodSupervision(
     /// add a new volume to an existing pod, and it cannot adopt a terminating pod. Source: processReplica in
     /// pkg/controller/statefulset of Kubernetes.
     /// </summary>
-    internal static bool IsControllerStuck(KubeObject statefulSet, ObservedState observed) =>
+    private static bool IsControllerStuck(KubeObject statefulSet, ObservedState observed) =>
         Enumerable
             .Range(0, DetachedPods.ReplicasOf(statefulSet))
             .Select(ordinal => observed.Find(DetachedPods.PodKey(statefulSet, ordinal)))

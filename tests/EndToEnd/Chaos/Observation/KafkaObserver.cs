@@ -21,7 +21,7 @@ internal sealed class KafkaObserver : IAsyncDisposable
     /// <param name="file">The file that receives the output, which remains as evidence.</param>
     public KafkaObserver(string bootstrap, ClientCredentials credentials, string file, Observations observations)
     {
-        var kafka = TestDependencies.WithNodes.Kafka(DesiredPlatform.NewVersion);
+        var kafka = TestDependencies.Current.Kafka(DesiredPlatform.NewVersion);
         var classPath = Libraries.SelectMany(name => Directory.GetFiles(Path.Combine(kafka.Home, "libs"), $"{name}*"));
         File.WriteAllText(file, "");
         _observations = observations;

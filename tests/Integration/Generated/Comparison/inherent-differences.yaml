@@ -45,14 +45,6 @@
 - reason: The brokers share the disk of this machine, so the worker runs with another threshold.
   patterns: ['kubernetes/KafkaCluster/\S+ status\.conditions\[DiskHealthy\]\.message: .*below 80 %.* → .*below 100 %']
 
-- reason: The simulator stands for a current Kubernetes, from which version 1.20 differs in these fields.
-  patterns:
-    - 'kubernetes/Service/\S+ spec\.(internalTrafficPolicy|ipFamilies\[0\]|ipFamilyPolicy): \S+ → absent'
-    - 'kubernetes/StatefulSet/\S+ (spec\.persistentVolumeClaimRetentionPolicy\.\w+|status\.availableReplicas): \S+ → absent'
-    - 'kubernetes/Pod/\S+ metadata\.labels\.apps\.kubernetes\.io/pod-index: \d+ → absent'
-    - 'kubernetes/PodDisruptionBudget/\S+ apiVersion: policy/v1 → policy/v1beta1'
-    - 'kubernetes/Pod/\S+ metadata\.annotations\.seccomp\.security\.alpha\.kubernetes\.io/pod: absent → runtime/default'
-
 # The remaining entries are not inherent. They are parts of Kubernetes and Kafka that are not simulated.
 
 - reason: Kafka creates this topic when the test commits the offsets of a group, and the simulator stores them elsewhere.
@@ -64,7 +56,6 @@
     - 'kubernetes/PersistentVolumeClaim/\S+ (metadata\.annotations\.(pv|volume)\.\S+|spec\.volumeName): absent → '
     - 'kubernetes/PersistentVolumeClaim/\S+ metadata\.finalizers\[0\]: absent → kubernetes\.io/pvc-protection'
     - 'kubernetes/PodDisruptionBudget/\S+ status\.\S+: absent → '
-    - 'kubernetes/ServiceAccount/\S+ secrets\[\S+\]\.name: absent → '
 
 - reason: The simulator calls only the validating webhook, so a default is not stored in the resource.
   patterns:

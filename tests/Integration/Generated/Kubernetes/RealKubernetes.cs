@@ -44,11 +44,11 @@ internal sealed partial class RealKubernetes : IRealServer, IAsyncDisposable
         }
     }
 
-    public async Task StartAsync(TestDependencies dependencies)
+    public async Task StartAsync()
     {
-        _plane = await ControlPlane.StartAsync(default, dependencies, auditPolicy: KubernetesWriteLog.Policy);
+        _plane = await ControlPlane.StartAsync(default, auditPolicy: KubernetesWriteLog.Policy);
         _kubelet = FakeKubelet.Start(Plane.KubeconfigPath);
-        _types = await FindTypesAsync();
+        _types = ListTypes();
         _log = new KubernetesWriteLog(Plane.AuditLogFile, _types.ToDictionary(type => type.Plural, type => type.Kind));
         var roles = _folder.File("roles.yaml");
         await File.WriteAllTextAsync(roles, ReadRoles());
@@ -178,10 +178,7 @@ internal sealed partial class RealKubernetes : IRealServer, IAsyncDisposable
         _folder.Dispose();
     }
 
-    private async Task<ResourceType[]> FindTypesAsync()
-    {
-        var budgets = ResourceType.PodDisruptionBudgets;
-        return
+    private static ResourceType[] ListTypes() =>
         [
             .. ResourceKinds.All.Select(kind => kind.Type),
             ResourceType.KafkaOperations,
@@ -194,9 +191,8 @@ internal sealed partial class RealKubernetes : IRealServer, IAsyncDisposable
             ResourceType.ServiceAccounts,
             ResourceType.Ingresses,
             ResourceType.NetworkPolicies,
-            await ExistsAsync(PathOf(budgets)) ? budgets : new(budgets.Group, "v1beta1", budgets.Plural, budgets.Kind),
+            ResourceType.PodDisruptionBudgets,
         ];
-    }
 
     /// <summary>
     /// Lists the objects in the namespaces of this history, except those of Kubernetes and the roles.

@@ -46,14 +46,16 @@ public sealed class KubernetesHttpApiTests
     }
 
     [Fact]
-    public async Task Empty_list_may_have_null_items()
+    public async Task List_without_items_is_a_failure_instead_of_an_empty_list()
     {
-        await using var server = await ApiServerFake.StartAsync(
-            (200, """{"metadata":{"resourceVersion":"3"},"items":null}""")
-        );
+        await using var server = await ApiServerFake.StartAsync((200, """{"metadata":{"resourceVersion":"3"}}"""));
         using var api = server.Connect();
 
-        Assert.Empty((await api.ListAsync(ResourceType.Pods, null, null, default)).Items);
+        var failure = await Assert.ThrowsAsync<KubernetesApiException>(() =>
+            api.ListAsync(ResourceType.Pods, null, null, default)
+        );
+
+        Assert.Equal("UnreadableAnswer", failure.Reason);
         Assert.Equal("/api/v1/pods", server.Requests.Single().Path);
     }
 
@@ -161,7 +163,7 @@ public sealed class KubernetesHttpApiTests
     }
 
     /// <summary>
-    /// These are responses of Kubernetes 1.20, which checks the uid twice. In the last case, the recreated PVC is
+    /// These are responses of an API server that checks the uid twice. In the last case, the recreated PVC is
     /// larger than the requested size.
     /// </summary>
     [Theory]

@@ -11,20 +11,20 @@ namespace GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
 /// <summary>Tests API servers that serve a type in an older version than the one that GitOpsKafka uses.</summary>
 public sealed class ServedVersionTests
 {
-    private const string BetaVersion = "policy/v1beta1";
+    private const string AlphaVersion = "gateway.networking.k8s.io/v1alpha2";
 
-    private const string StableVersion = "policy/v1";
+    private const string StableVersion = "gateway.networking.k8s.io/v1";
 
-    private static readonly ObjectKey BudgetKey = new(ResourceType.PodDisruptionBudgets, "streaming", "orders-brokers");
+    private static readonly ObjectKey RouteKey = new(ResourceType.TlsRoutes, "streaming", "orders-brokers");
 
     private static readonly ApplyOptions Apply = new("gitopskafka");
 
     /// <summary>The versions that the server currently serves.</summary>
-    private string[] _served = [BetaVersion];
+    private string[] _served = [AlphaVersion];
 
     [Theory]
-    [InlineData(BetaVersion)]
-    [InlineData(BetaVersion, StableVersion)]
+    [InlineData(AlphaVersion)]
+    [InlineData(AlphaVersion, StableVersion)]
     [InlineData(StableVersion)]
     public async Task Requests_use_the_served_version_and_results_use_the_current_version(params string[] served)
     {
@@ -33,22 +33,21 @@ public sealed class ServedVersionTests
         await using var server = await ApiServerFake.StartAsync(RespondAsync);
         using var api = server.Connect();
 
-        KubeObject?[] budgets =
+        KubeObject?[] routes =
         [
-            .. (await api.ListAsync(BudgetKey.Type, null, null, default)).Items,
-            await api.GetAsync(BudgetKey, default),
-            await api.ApplyAsync(Budget(StableVersion), Apply, default),
-            await api.ApplyStatusAsync(Budget(StableVersion), Apply, default),
+            .. (await api.ListAsync(RouteKey.Type, null, null, default)).Items,
+            await api.GetAsync(RouteKey, default),
+            await api.ApplyAsync(Route(StableVersion), Apply, default),
+            await api.ApplyStatusAsync(Route(StableVersion), Apply, default),
             await WatchAsync(api),
         ];
-        await api.CreateAsync(Budget(StableVersion), default);
-        await api.DeleteAsync(BudgetKey, null, default);
+        await api.CreateAsync(Route(StableVersion), default);
+        await api.DeleteAsync(RouteKey, null, default);
 
-        Assert.All(budgets, budget =>
-            Assert.Equal((BudgetKey, StableVersion), (budget!.Key, budget.At("apiVersion")!.Value.GetString()))
+        Assert.All(routes, route =>
+            Assert.Equal((RouteKey, StableVersion), (route!.Key, route.At("apiVersion")!.Value.GetString()))
         );
-        Assert.Equal("/apis/policy", server.Requests.First().Path);
-        Assert.All(server.Requests.Skip(1), request =>
+        Assert.All(server.Requests.Where(request => request.Path.Contains("tlsroutes", StringComparison.Ordinal)), request =>
             Assert.StartsWith($"/apis/{expected}/", request.Path, StringComparison.Ordinal)
         );
         Assert.All(server.Requests.Where(request => request.Method is "PATCH" or "POST"), request =>
@@ -57,18 +56,18 @@ public sealed class ServedVersionTests
     }
 
     [Fact]
-    public async Task Discovery_is_repeated_after_a_server_upgrade()
+    public async Task Discovery_is_repeated_after_an_upgrade_of_the_CRD()
     {
         await using var server = await ApiServerFake.StartAsync(RespondAsync);
         using var api = server.Connect();
-        await api.GetAsync(BudgetKey, default);
+        await api.GetAsync(RouteKey, default);
         _served = [StableVersion];
 
-        var failure = await Assert.ThrowsAsync<KubernetesApiException>(() => api.GetAsync(BudgetKey, default));
-        Assert.NotNull(await api.GetAsync(BudgetKey, default));
+        var failure = await Assert.ThrowsAsync<KubernetesApiException>(() => api.GetAsync(RouteKey, default));
+        Assert.NotNull(await api.GetAsync(RouteKey, default));
 
         Assert.Equal(HttpStatusCode.NotFound, failure.Status);
-        Assert.Equal(2, server.Requests.Count(request => request.Path == "/apis/policy"));
+        Assert.Equal(2, server.Requests.Count(request => request.Path == $"/apis/{StableVersion}"));
     }
 
     [Fact]
@@ -92,19 +91,17 @@ public sealed class ServedVersionTests
         using var api = server.Connect();
 
         var failure = await Assert.ThrowsAsync<KubernetesApiException>(() =>
-            api.ListAsync(BudgetKey.Type, null, null, default)
+            api.ListAsync(RouteKey.Type, null, null, default)
         );
 
         Assert.Equal(HttpStatusCode.NotFound, failure.Status);
-        Assert.Equal("/apis/policy/v1/poddisruptionbudgets", server.Requests.Last().Path);
+        Assert.Equal($"/apis/{StableVersion}/tlsroutes", server.Requests.Last().Path);
     }
 
     private Task RespondAsync(RecordedHttpRequest request, HttpResponse response)
     {
-        if (request.Path == "/apis/policy" && _served.Length > 0)
-            return response.WriteAsync(
-                $$"""{"kind":"APIGroup","apiVersion":"v1","name":"policy","versions":[{{string.Join(',', _served.Select(version => $$"""{"groupVersion":"{{version}}","version":"{{version.Split('/')[1]}}"}"""))}}]}"""
-            );
+        if (_served.Any(version => request.Path == $"/apis/{version}"))
+            return response.WriteAsync("""{"kind":"APIResourceList","resources":[{"name":"tlsroutes"}]}""");
         if (
             _served.FirstOrDefault(version => request.Path.StartsWith($"/apis/{version}/", StringComparison.Ordinal))
             is not { } served
@@ -114,26 +111,26 @@ public sealed class ServedVersionTests
             return response.WriteAsync("404 page not found");
         }
 
-        var budget = Budget(served).Json.GetRawText();
+        var route = Route(served).Json.GetRawText();
         return response.WriteAsync(
-            request.Query.ContainsKey("watch") ? $$"""{"type":"ADDED","object":{{budget}} }""" + "\n"
-            : request.Query.ContainsKey("limit") ? List("7", "", budget)
-            : budget
+            request.Query.ContainsKey("watch") ? $$"""{"type":"ADDED","object":{{route}} }""" + "\n"
+            : request.Query.ContainsKey("limit") ? List("7", "", route)
+            : route
         );
     }
 
     private static async Task<KubeObject> WatchAsync(KubernetesHttpApi api)
     {
-        await foreach (var change in api.WatchAsync(BudgetKey.Type, null, null, "1", default))
+        await foreach (var change in api.WatchAsync(RouteKey.Type, null, null, "1", default))
             return change.Object!;
         throw new InvalidOperationException("the watch ended without an event");
     }
 
-    private static KubeObject Budget(string version) =>
+    private static KubeObject Route(string version) =>
         KubeObject.Of(
-            BudgetKey.Type,
+            RouteKey.Type,
             JsonElement.Parse(
-                $$"""{"apiVersion":"{{version}}","kind":"PodDisruptionBudget","metadata":{"name":"orders-brokers","namespace":"streaming","resourceVersion":"5"},"spec":{"maxUnavailable":1} }"""
+                $$"""{"apiVersion":"{{version}}","kind":"TLSRoute","metadata":{"name":"orders-brokers","namespace":"streaming","resourceVersion":"5"},"spec":{"hostnames":["orders.example.com"]} }"""
             )
         );
 }

@@ -46,9 +46,9 @@ public sealed class CheckCommandTests : InstallTestBase
     }
 
     [Theory]
-    [InlineData("v1.19.16", "kubernetes=failed")]
+    [InlineData("v1.33.7", "kubernetes=failed")]
     [InlineData("", "kubernetes=failed")]
-    [InlineData("v1.20.0+k3s1", "installation=failed")]
+    [InlineData("v1.34.0+k3s1", "installation=failed")]
     public async Task Checks_stop_if_the_later_ones_cannot_pass(string version, string problem)
     {
         Cluster.Version = version;

@@ -191,6 +191,18 @@ public sealed class InstallCommandTests : InstallTestBase
     }
 
     [Fact]
+    public async Task Unsupported_Kubernetes_version_changes_nothing()
+    {
+        Cluster.Version = "v1.33.7-eks-1";
+
+        var result = await RunAsync("install");
+
+        Assert.Equal(1, result.Code);
+        Assert.Contains("upgrade to 1.34 or later", result.Output, StringComparison.Ordinal);
+        Assert.Empty(Cluster.Writes);
+    }
+
+    [Fact]
     public async Task Kafka_properties_and_their_files_are_stored_in_a_Secret_whose_changes_restart_the_pods()
     {
         const string Properties = "bootstrap.servers=kafka:9093\nssl.ca.location=ca.pem\nsasl.password=";

@@ -5,7 +5,7 @@ namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 
 public sealed class SuspensionOwnerTests
 {
-    /// <summary>Kubernetes 1.20 leaves the empty map after kubectl replace has removed the worker's annotations.</summary>
+    /// <summary>A field manager can own the map of annotations without any of its keys.</summary>
     [Theory]
     [InlineData("{}", false)]
     [InlineData("""{"f:gitopskafka.io/suspend": {}}""", true)]

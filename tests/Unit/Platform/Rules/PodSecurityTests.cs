@@ -14,8 +14,6 @@ public sealed class PodSecurityTests
 {
     private const string AppArmor = "container.apparmor.security.beta.kubernetes.io/kafka";
 
-    private const string Seccomp = "container.seccomp.security.alpha.kubernetes.io/kafka";
-
     /// <summary>
     /// The allowed container security contexts. There are several, because some fields hold only one of their allowed
     /// values.
@@ -43,7 +41,7 @@ public sealed class PodSecurityTests
                                 Annotations = new Dictionary<string, string>
                                 {
                                     [AppArmor] = "runtime/default",
-                                    [Seccomp] = "localhost/kafka.json",
+                                    [$"{AppArmor}-agent"] = "localhost/agent",
                                     ["example.com/owner"] = "payments",
                                 },
                                 Sidecars =
@@ -76,14 +74,13 @@ public sealed class PodSecurityTests
         );
         var template = new PodTemplate
         {
-            Annotations = new Dictionary<string, string> { [AppArmor] = "unconfined", [Seccomp] = "unconfined" },
+            Annotations = new Dictionary<string, string> { [AppArmor] = "unconfined" },
             Sidecars = [sidecar],
         };
 
         Assert.Equal(
             [
                 $"annotations[{AppArmor}]",
-                $"annotations[{Seccomp}]",
                 "sidecars[0].lifecycle.postStart.tcpSocket.host",
                 "sidecars[0].lifecycle.preStop.httpGet.host",
                 "sidecars[0].livenessProbe.httpGet.host",
