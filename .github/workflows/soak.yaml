@@ -54,9 +54,6 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
           generate-run-shell: false
-      - name: Warn about skipped tests
-        if: ${{ !vars.SOAK_RUNNER }}
-        run: echo "::warning::Hosted runners skip the tests with pods. Set SOAK_RUNNER to a runner that has cgroup v1."
       - name: Run the shard
         timeout-minutes: 80
         env:

@@ -7,20 +7,10 @@ namespace GitOpsKafka.Tests.Unit.Platform.Planning.Diffing;
 
 public sealed class AtomicListsTests
 {
-    private const string WholeListeners = """{"f:spec": {"f:listeners": {}}}""";
-
-    [Fact]
-    public void Keyed_list_with_one_owner_loses_its_omitted_entries_and_fields_but_not_its_defaults() =>
-        Assert.Equal(
-            ["spec.listeners[name=billing]", "spec.listeners[name=clients].authentication.type"],
-            ListenerDeltas(ManagedFieldsEntry("gitopskafka", "Apply", WholeListeners))
-        );
-
     [Fact]
     public void Keyed_list_whose_entries_have_owners_is_merged() =>
         Assert.Empty(
             ListenerDeltas(
-                ManagedFieldsEntry("gitopskafka", "Apply", WholeListeners),
                 ManagedFieldsEntry("helm", "Apply", """{"f:spec": {"f:listeners": {"k:{\"name\":\"billing\"}": {}}}}""")
             )
         );

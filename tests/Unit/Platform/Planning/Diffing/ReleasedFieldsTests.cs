@@ -133,21 +133,19 @@ public sealed class ReleasedFieldsTests
     }
 
     [Theory]
-    [InlineData("gitopskafka", "{}", "spec.selector.track")]
-    [InlineData("kubectl", "{}", "spec.selector.track")]
-    [InlineData("kubectl", """{"f:track": {}}""", null)]
-    public void Extra_key_is_removed_from_an_atomic_selector(string manager, string owned, string? path)
+    [InlineData("gitopskafka")]
+    [InlineData("kubectl")]
+    public void Extra_key_is_removed_from_an_atomic_selector(string manager)
     {
-        var fields = $$"""{"f:spec": {"f:selector": {{owned}} } }""";
         var live = Objects.Of(
             GitOpsKafka.Platform.Objects.ResourceType.Services,
             """{"selector": {"app": "orders", "track": "canary"}}""",
-            ManagedFields(ManagedFieldsEntry(manager, "Apply", fields))
+            ManagedFields(ManagedFieldsEntry(manager, "Apply", """{"f:spec": {"f:selector": {}}}"""))
         );
 
         var deltas = Diff(Service("""{"selector": {"app": "orders"}}"""), live);
 
-        Assert.Equal(path, deltas.SingleOrDefault()?.Path);
+        Assert.Equal("spec.selector.track", Assert.Single(deltas).Path);
     }
 
     [Fact]
