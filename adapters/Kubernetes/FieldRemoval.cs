@@ -27,7 +27,7 @@ internal sealed class FieldRemoval
         var target = desired.ToNode();
         var entries = current["metadata"]!["managedFields"]?.DeepClone().AsArray() ?? [];
         var fieldSets = entries.ToLookup(entry => (string?)entry!["manager"] == manager, entry => entry!["fieldsV1"]);
-        HasPatchedFields = entries.Any(entry => IsPatchBy(entry!, manager));
+        IsNeeded = entries.Any(entry => IsPatchBy(entry!, manager));
 
         // The managed fields are replaced as a whole, so the patch needs a precondition.
         var metadata = new JsonObject
@@ -54,11 +54,11 @@ internal sealed class FieldRemoval
 
     public JsonObject Patch { get; }
 
-    /// <summary>Whether an object or a list of the spec is emptied.</summary>
-    public bool EmptiesValue { get; private set; }
-
-    /// <summary>Whether the manager still owns fields through an earlier patch, which no apply would remove.</summary>
-    public bool HasPatchedFields { get; }
+    /// <summary>
+    /// Whether an apply alone would not have this effect. That is so if an object or a list of the spec is emptied, or
+    /// if the manager still owns fields through an earlier patch.
+    /// </summary>
+    public bool IsNeeded { get; private set; }
 
     /// <summary>Returns whether an entry of the managed fields records a patch of the manager.</summary>
     public static bool IsPatchBy(JsonNode entry, string manager) =>
@@ -79,7 +79,7 @@ internal sealed class FieldRemoval
                 patch[name] = null;
                 // A default may restore the field with the same value, and the server would then keep its owner.
                 owners.Release(name);
-                EmptiesValue |= isEmptied;
+                IsNeeded |= isEmptied;
             }
             else if (value is JsonObject && (isOurs || patch[name] is not null))
             {
@@ -87,7 +87,7 @@ internal sealed class FieldRemoval
                     AddRemovals(nested, value, fieldOwners, property?.Node, isSpec);
             }
 
-            EmptiesValue |= value is JsonArray { Count: > 0 } && patch[name] is JsonArray { Count: 0 };
+            IsNeeded |= value is JsonArray { Count: > 0 } && patch[name] is JsonArray { Count: 0 };
             if (patch[name] is JsonArray list)
                 AddForeign(list, value, fieldOwners, property?.Node);
         }

@@ -23,10 +23,7 @@ internal sealed class RemovingApplier(KubernetesHttpApi api)
         CancellationToken cancellationToken
     )
     {
-        if (
-            options.Live is { } live
-            && new FieldRemoval(live, desired, options.FieldManager) is { HasPatchedFields: true } or { EmptiesValue: true }
-        )
+        if (options.Live is { } live && new FieldRemoval(live, desired, options.FieldManager).IsNeeded)
             return await PatchAndApplyAsync(desired, options, cancellationToken);
         try
         {

@@ -15,8 +15,7 @@ internal sealed record BenchmarkOptions(int Count, int Runs)
     public bool Includes(string stage) => Stage is null || Stage == stage;
 
     /// <summary>Returns the options as command-line arguments.</summary>
-    public override string ToString() =>
-        $"--count {Count} --runs {Runs}{(Stage is null ? "" : $" --only {Stage}")}";
+    public override string ToString() => $"--count {Count} --runs {Runs}{(Stage is null ? "" : $" --only {Stage}")}";
 
     /// <summary>Parses the command-line arguments.</summary>
     /// <returns>The options, or null if an argument is unknown or invalid.</returns>

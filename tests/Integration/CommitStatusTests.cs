@@ -7,8 +7,7 @@ namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Tests the commit statuses of a GitSource on a real Gitea.</summary>
 [Collection(LivePlatformCollection.Name)]
-public sealed class CommitStatusTests(LivePlatform platform, ITestOutputHelper output)
-    : LiveTests(platform, output)
+public sealed class CommitStatusTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     /// <summary>The name of the repository, the GitSource, its Secret and the KafkaCluster.</summary>
     private const string Name = "ratings";

@@ -7,8 +7,7 @@ namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Kubernetes 1.34 drops an image volume with its default feature gates.</summary>
 [Collection(LivePlatformCollection.Name)]
-public sealed class UnsupportedFieldTests(LivePlatform platform, ITestOutputHelper output)
-    : LiveTests(platform, output)
+public sealed class UnsupportedFieldTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const string Plugin = """pluginImages: [{name: opa, image: "example.com/opa:1", delivery: ImageVolume}]""";
 

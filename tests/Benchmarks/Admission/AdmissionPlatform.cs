@@ -46,9 +46,7 @@ internal sealed class AdmissionPlatform : IAsyncDisposable
         CancellationToken cancellationToken
     )
     {
-        var platform = new AdmissionPlatform(
-            await ControlPlane.StartAsync(cancellationToken)
-        );
+        var platform = new AdmissionPlatform(await ControlPlane.StartAsync(cancellationToken));
         try
         {
             await platform.CreateClustersAsync(cancellationToken);

@@ -48,7 +48,11 @@ public sealed class GatedFieldTests(BareApiServer server)
     public async Task Recreation_without_a_new_gated_field_sends_no_dry_run()
     {
         var (_, api) = await server.GetAsync();
-        var desired = Render("resizable", "", """{}, "resizePolicy": [{"resourceName": "cpu", "restartPolicy": "NotRequired"}]""");
+        var desired = Render(
+            "resizable",
+            "",
+            """{}, "resizePolicy": [{"resourceName": "cpu", "restartPolicy": "NotRequired"}]"""
+        );
         await api.ApplyAsync(desired, ObjectWriter.Options, default);
         var requests = api.RequestCount;
 

@@ -20,8 +20,7 @@ public sealed class MergePatchTests(BareApiServer server)
     ];
 
     [SkippableFact]
-    public async Task Real_server_patches_single_fields() =>
-        await CheckAsync((await server.GetAsync()).Api);
+    public async Task Real_server_patches_single_fields() => await CheckAsync((await server.GetAsync()).Api);
 
     [Fact]
     public Task Simulated_server_patches_single_fields() =>

@@ -57,7 +57,10 @@ public sealed class StatusTransitionTests(BareApiServer server, ITestOutputHelpe
         var patch = ApiBodies.ForStatusReplacement(StatusWith("Ready", "Stalled"), live.ResourceVersion);
         await api.PatchStatusAsync(live.Key, patch, options, default);
         var desired = live.ToApplyPatch("status", StatusWith("Ready"));
-        Assert.Equal("Ready Stalled", TypesOf(await new PlainApplyKubernetes(api).ApplyStatusAsync(desired, options, default)));
+        Assert.Equal(
+            "Ready Stalled",
+            TypesOf(await new PlainApplyKubernetes(api).ApplyStatusAsync(desired, options, default))
+        );
 
         // Without the last known state, only the response shows that a condition has remained.
         Assert.Equal("Ready", TypesOf(await api.ApplyStatusAsync(desired, options, default)));

@@ -14,8 +14,7 @@ namespace GitOpsKafka.Tests.Integration.External;
 
 /// <summary>Adopts a broker that GitOpsKafka does not run, as the guide describes.</summary>
 [Collection(LivePlatformCollection.Name)]
-public sealed class ExternalClusterTests(LivePlatform platform, ITestOutputHelper output)
-    : LiveTests(platform, output)
+public sealed class ExternalClusterTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const SecuredListener Listener = SecuredListener.ScramSha512;
     private const string Invoices = "KafkaTopic/invoices";

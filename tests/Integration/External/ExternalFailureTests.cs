@@ -13,8 +13,7 @@ namespace GitOpsKafka.Tests.Integration.External;
 /// </summary>
 [Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ExternalFailureTests(LivePlatform platform, ITestOutputHelper output)
-    : LiveTests(platform, output)
+public sealed class ExternalFailureTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const SecuredListener Listener = SecuredListener.ScramSha512;
 

@@ -10,8 +10,7 @@ namespace GitOpsKafka.Tests.Integration.External;
 /// <summary>Follows the statuses on a real Gitea and the notifications through the adoption of a real broker.</summary>
 [Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ExternalFeedbackTests(LivePlatform platform, ITestOutputHelper output)
-    : LiveTests(platform, output)
+public sealed class ExternalFeedbackTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const SecuredListener Listener = SecuredListener.ScramSha256;
     private const string Name = "adoption";

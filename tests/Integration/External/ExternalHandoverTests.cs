@@ -9,8 +9,7 @@ namespace GitOpsKafka.Tests.Integration.External;
 
 /// <summary>Reorganizes the resources of a cluster that allows deletion. Kafka's metadata log is the oracle.</summary>
 [Collection(LivePlatformCollection.Name)]
-public sealed class ExternalHandoverTests(LivePlatform platform, ITestOutputHelper output)
-    : LiveTests(platform, output)
+public sealed class ExternalHandoverTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const SecuredListener Listener = SecuredListener.ScramSha512;
     private const string AllowDeletion = "allowDeletion: true";

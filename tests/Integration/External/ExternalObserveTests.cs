@@ -9,8 +9,7 @@ namespace GitOpsKafka.Tests.Integration.External;
 /// <summary>Tests the mode Observe, and what the CLI shows about an external cluster.</summary>
 [Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ExternalObserveTests(LivePlatform platform, ITestOutputHelper output)
-    : LiveTests(platform, output)
+public sealed class ExternalObserveTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const SecuredListener Listener = SecuredListener.Mtls;
     private const string Ledger = "KafkaTopic/ledger";

@@ -10,8 +10,7 @@ namespace GitOpsKafka.Tests.Integration.External;
 
 /// <summary>Tests that <c>plan --with-kafka</c> says what a real broker will do.</summary>
 [Collection(LivePlatformCollection.Name)]
-public sealed class ExternalPlanTests(LivePlatform platform, ITestOutputHelper output)
-    : LiveTests(platform, output)
+public sealed class ExternalPlanTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const string Archive = "archive";
 

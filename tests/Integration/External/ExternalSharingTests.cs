@@ -9,8 +9,7 @@ namespace GitOpsKafka.Tests.Integration.External;
 /// <summary>Tests what keeps an external cluster safe for others, and for GitOpsKafka itself.</summary>
 [Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ExternalSharingTests(LivePlatform platform, ITestOutputHelper output)
-    : LiveTests(platform, output)
+public sealed class ExternalSharingTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const SecuredListener Listener = SecuredListener.ScramSha512;
     private const string Shared = $"name: {Legacy}, namespace: owners";

@@ -11,8 +11,7 @@ namespace GitOpsKafka.Tests.Integration.ExternalServices;
 /// <summary>Tests renames, errors with secrets and outages on a real Connect worker, with the whole product.</summary>
 [Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ConnectorSafetyTests(LivePlatform platform, ITestOutputHelper output)
-    : LiveTests(platform, output)
+public sealed class ConnectorSafetyTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const string FileSource = "org.apache.kafka.connect.file.FileStreamSourceConnector";
     private const string Secret = "opensesame4711";

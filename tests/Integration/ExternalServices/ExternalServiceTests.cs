@@ -19,8 +19,7 @@ namespace GitOpsKafka.Tests.Integration.ExternalServices;
 /// <summary>Adopts a real Connect worker and a real registry behind an HTTPS gateway, with the whole product.</summary>
 [Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ExternalServiceTests(LivePlatform platform, ITestOutputHelper output)
-    : LiveTests(platform, output)
+public sealed class ExternalServiceTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const string ConnectKind = "ExternalKafkaConnect";
     private const string RegistryKind = "ExternalSchemaRegistry";

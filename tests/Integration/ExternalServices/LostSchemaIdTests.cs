@@ -12,8 +12,7 @@ namespace GitOpsKafka.Tests.Integration.ExternalServices;
 /// <summary>Replaces a real registry with an empty one behind the same URL, with the whole product.</summary>
 [Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class LostSchemaIdTests(LivePlatform platform, ITestOutputHelper output)
-    : LiveTests(platform, output)
+public sealed class LostSchemaIdTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const string Lost = "SchemaIdsLost";
 

@@ -36,8 +36,7 @@ public sealed class AdmissionApiServer : IAsyncLifetime
     private ControlPlane? _controlPlane;
 
     /// <summary>The reason why the tests cannot run on this machine, or null if they can.</summary>
-    public string? SkipReason { get; } =
-        TestDependencies.Current.ControlPlaneSkipReason;
+    public string? SkipReason { get; } = TestDependencies.Current.ControlPlaneSkipReason;
 
     public Kubectl Kubectl => _controlPlane!.Kubectl;
 
@@ -81,11 +80,7 @@ public sealed class AdmissionApiServer : IAsyncLifetime
             )
         ).EnsureSuccess();
         Webhook = new WebhookProcess(_folder.Path, Ca);
-        await Webhook.StartAsync(
-            Kubectl,
-            await RenderCelWebhookConfigurationAsync(),
-            None
-        );
+        await Webhook.StartAsync(Kubectl, await RenderCelWebhookConfigurationAsync(), None);
     }
 
     public async Task DisposeAsync()

@@ -41,8 +41,7 @@ public sealed class ReplayServers : IAsyncLifetime
     internal Task<RealKafka> GetKafkaAsync(string host, int brokers) =>
         GetAsync($"{host} with {brokers} brokers", async () => Own(await ExternalKafka.StartAsync(host, brokers)));
 
-    internal Task<RealKubernetes> GetKubernetesAsync() =>
-        GetAsync("kubernetes", async () =>
+    internal Task<RealKubernetes> GetKubernetesAsync() => GetAsync("kubernetes", async () =>
         {
             var kubernetes = Own(new RealKubernetes());
             await kubernetes.StartAsync();

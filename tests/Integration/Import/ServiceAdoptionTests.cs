@@ -13,8 +13,7 @@ namespace GitOpsKafka.Tests.Integration.Import;
 /// <summary>Imports a real Connect worker and a real registry behind HTTPS gateways, and lets the product manage them.</summary>
 [Collection(LivePlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ServiceAdoptionTests(LivePlatform platform, ITestOutputHelper output)
-    : LiveTests(platform, output)
+public sealed class ServiceAdoptionTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const string Secret = "opensesame";
 

@@ -8,8 +8,7 @@ namespace GitOpsKafka.Tests.Integration.SelfService;
 
 /// <summary>Follows the self-service guide from an empty namespace to working clients.</summary>
 [Collection(LivePlatformCollection.Name)]
-public sealed class SelfServiceGuideTests(LivePlatform platform, ITestOutputHelper output)
-    : LiveTests(platform, output)
+public sealed class SelfServiceGuideTests(LivePlatform platform, ITestOutputHelper output) : LiveTests(platform, output)
 {
     private const string Orders = "shop.orders";
 

@@ -47,8 +47,9 @@ public sealed class ServedVersionTests
         Assert.All(routes, route =>
             Assert.Equal((RouteKey, StableVersion), (route!.Key, route.At("apiVersion")!.Value.GetString()))
         );
-        Assert.All(server.Requests.Where(request => request.Path.Contains("tlsroutes", StringComparison.Ordinal)), request =>
-            Assert.StartsWith($"/apis/{expected}/", request.Path, StringComparison.Ordinal)
+        Assert.All(
+            server.Requests.Where(request => request.Path.Contains("tlsroutes", StringComparison.Ordinal)),
+            request => Assert.StartsWith($"/apis/{expected}/", request.Path, StringComparison.Ordinal)
         );
         Assert.All(server.Requests.Where(request => request.Method is "PATCH" or "POST"), request =>
             Assert.Equal(expected, JsonElement.Parse(request.Body).GetProperty("apiVersion").GetString())
