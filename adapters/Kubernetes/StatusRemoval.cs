@@ -112,7 +112,7 @@ internal sealed class StatusRemoval
         return null;
     }
 
-    /// <summary>The ownership of an updater does not keep a field that this manager has written and now omits.</summary>
+    /// <summary>An updater cannot keep a field that this manager has written and now omits.</summary>
     private bool IsReleased(Owners owners) =>
         owners.Appliers.Count == 0 && (owners.Own.Count > 0 || (_isMainWriter && owners.Updaters.Count == 0));
 

@@ -35,8 +35,8 @@ internal sealed class OperationStore(IKubernetesApi kubernetes, IEventPublisher 
     public async Task<KafkaOperation> WriteAsync(KafkaOperation record, CancellationToken cancellationToken)
     {
         // An apply keeps an omitted field that another manager owns, such as the tool that has restored the record.
-        // Applying another value first takes it over. A record has no empty strings, and any other value is an approval,
-        // so that write keeps the previous attempt.
+        // Applying another value first takes it over. A record has no empty strings, and any other value is an
+        // approval, so that write keeps the previous attempt.
         if (
             record is { Status.ApprovedBy: null, Live: { } previous }
             && KafkaOperation.Read(previous) is { Status.ApprovedBy: { } approver } approved

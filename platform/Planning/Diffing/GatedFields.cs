@@ -6,7 +6,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
 /// <summary>
-/// The fields that a manifest can request and that a supported API server can disable. If the feature gate of a field is
+/// The fields that a manifest can request and that an API server can disable. If the feature gate of a field is
 /// off, the server drops the field without an error. The response does not distinguish that from one of the
 /// <see cref="AdmissionMutations"/>, which are accepted, so the fields are listed here. Pure. Source:
 /// dropDisabledFields in pkg/api/pod/util.go of Kubernetes.
