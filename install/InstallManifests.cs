@@ -9,8 +9,8 @@ using GitOpsKafka.Platform.Objects;
 namespace GitOpsKafka.Install;
 
 /// <summary>
-/// Renders the objects of an installation. The program embeds <c>manifests/crds</c> and <c>installation.yaml</c>, which
-/// a test generates from <c>manifests/install</c> and <c>manifests/recommended</c>. Pure.
+/// Renders the objects of an installation. The program embeds the CRDs, the admission policies and
+/// <c>installation.yaml</c>, which a test generates from <c>manifests/install</c> and <c>manifests/recommended</c>. Pure.
 /// </summary>
 internal static class InstallManifests
 {

@@ -7,6 +7,7 @@ namespace GitOpsKafka.Install;
 internal static class InstallTypes
 {
     private const string Rbac = "rbac.authorization.k8s.io";
+    private const string Admission = "admissionregistration.k8s.io";
 
     public static ResourceType Crds { get; } =
         new("apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition");
@@ -39,6 +40,8 @@ internal static class InstallTypes
         ResourceType.Services,
         ResourceType.PodDisruptionBudgets,
         ResourceType.NetworkPolicies,
+        new(Admission, "v1", "validatingadmissionpolicies", "ValidatingAdmissionPolicy"),
+        new(Admission, "v1", "validatingadmissionpolicybindings", "ValidatingAdmissionPolicyBinding"),
         .. WebhookConfigurations,
         .. Workloads,
     ];
@@ -54,7 +57,7 @@ internal static class InstallTypes
             || type == ResourceType.Namespaces
             || type == ClusterRoles
             || type == ClusterRoleBindings
-            || WebhookConfigurations.Contains(type);
+            || type.Group == Admission;
         return isClusterScoped ? "" : installNamespace;
     }
 }

@@ -17,7 +17,7 @@ internal sealed class InstallationChecks(
 )
 {
     /// <summary>
-    /// The rule that the dry run violates. Only the webhook enforces it, even with the CEL component.
+    /// The rule that the dry run violates. Only the webhook enforces it, and no CRD or policy.
     /// </summary>
     private const string ViolatedRule = "GS-03";
 

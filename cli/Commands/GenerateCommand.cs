@@ -12,7 +12,7 @@ internal static class GenerateCommand
 {
     private static readonly HelpSections Help = new(
         """
-        # Write manifests/crds, manifests/cel and docs/spec
+        # Write manifests/crds, manifests/install/policies.yaml and docs/spec
         gitopskafka generate
 
         # Check in CI that the generated files are up to date
@@ -32,7 +32,7 @@ internal static class GenerateCommand
     {
         var command = new DocumentedCommand(
             "generate",
-            "Generate the CustomResourceDefinitions, the CEL validation rules, the API reference and the JSON Schema.",
+            "Generate the CustomResourceDefinitions, the admission policies, the API reference and the JSON Schema.",
             Help
         );
         var check = command.AddFlag("--check", "List the files that are outdated or missing, without writing them.");

@@ -81,11 +81,8 @@ internal static class RulesCommand
         tier switch
         {
             RuleTier.Webhook => [],
-            RuleTier.Schema =>
-            [
-                StyledLine.Plain("  also enforced without the webhook, by the schema in manifests/cel"),
-            ],
-            RuleTier.Policy => [StyledLine.Plain("  also enforced without the webhook, by a policy in manifests/cel")],
+            RuleTier.Schema => [StyledLine.Plain("  also enforced without the webhook, by the CRD")],
+            RuleTier.Policy => [StyledLine.Plain("  also enforced without the webhook, by an admission policy")],
             _ => throw new System.Diagnostics.UnreachableException(),
         };
 

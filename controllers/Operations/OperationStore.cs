@@ -61,15 +61,15 @@ internal sealed class OperationStore(IKubernetesApi kubernetes, IEventPublisher 
         {
             // A cancellation that came too late must not make the worker lose a result that it knows.
             var live = await kubernetes.GetAsync(record.Key, cancellationToken);
-            if (live is null || !IsUnchanged(live, "spec") || !IsUnchanged(live, "status"))
+            if (live is null || live.Uid != record.Live.Uid || !IsUnchanged(live, "status") || !IsUnchanged(live, "history"))
                 throw;
             return await ApplyAsync(live);
         }
 
         bool IsUnchanged(KubeObject current, string part) =>
-            current.At(part) is { } after
-            && record.Live!.At(part) is { } before
-            && JsonElement.DeepEquals(before, after);
+            (record.Live!.At(part), current.At(part)) is ({ } before, { } after)
+                ? JsonElement.DeepEquals(before, after)
+                : record.Live.At(part) is null && current.At(part) is null;
 
         async Task<KafkaOperation> ApplyAsync(KubeObject? expected)
         {

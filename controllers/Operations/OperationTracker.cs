@@ -72,7 +72,7 @@ internal sealed class OperationTracker(
         if (record.Status.Phase != OperationPhase.Succeeded || record.Status.Change != run.Request.ChangeId)
             return;
 
-        var lines = (record.Status.Details ?? []).Prepend(record.Spec.Description);
+        var lines = (record.Status.Details ?? []).Prepend(record.Revision.Description);
         run.CompletedSteps.AddRange(lines.Except(run.CompletedSteps).ToList());
     }
 
@@ -180,17 +180,24 @@ internal sealed class OperationTracker(
             if (request.IsConcludedBy(stored))
                 return Track(stored);
 
-            if (stored.IsFinished || (stored.Spec.Hash != request.Hash && WillWrite(stored)))
-                return await SaveAsync(stored with { Spec = SpecOf(run, request), Status = NewAttempt(stored) });
+            // Unless the request is another one, the record keeps the commit that made it.
+            var isEdited = stored.IsFinished || (stored.Revision.Hash != request.Hash && WillWrite(stored));
+            var revised = stored with
+            {
+                Status = stored.StatusFor(
+                    isEdited
+                        ? SpecOf(run, request).ToRevision()
+                        : stored.Revision with
+                        {
+                            Resource = $"{run.Desired.Key}",
+                            Parent = $"{request.Parent}",
+                        }
+                ),
+            };
+            if (isEdited || (doubt is not null && MayRepeat(stored)))
+                return await SaveAsync(stored with { Status = NewAttempt(revised) });
 
-            // The request is the same, so the record keeps the commit that made it.
-            var renamed = stored.Spec with { Resource = $"{run.Desired.Key}", Parent = $"{request.Parent}" };
-            if (doubt is not null && MayRepeat(stored))
-                return await SaveAsync(stored with { Spec = renamed, Status = NewAttempt(stored) });
-            if (renamed == stored.Spec)
-                return Track(stored);
-
-            return Track(await store.WriteAsync(stored with { Spec = renamed }, cancellationToken));
+            return Track(revised == stored ? stored : await store.WriteAsync(revised, cancellationToken));
         }
         catch (KubernetesApiException failure) when (failure.IsTypeUnavailable && failure.IsRejection)
         {
@@ -205,6 +212,7 @@ internal sealed class OperationTracker(
             new()
             {
                 Attempt = previous is null ? 1 : previous.Status.Attempt + 1,
+                Revision = previous?.Status.Revision,
                 EndedApproval = previous?.Live?.Annotation(MetadataKeys.Approve),
                 Interrupted = previous is { IsRunning: true } ? true : previous?.Status.Interrupted,
                 ApprovalReason = previous?.Status.ApprovalReason ?? doubt ?? request.ApprovalReason,

@@ -138,21 +138,21 @@ internal sealed class UserHistories(
         var after = update(before);
         if (after == before)
             return;
-        var spec = record.Spec with { History = JsonSerializer.Serialize(after, ResourceJson.Options) };
+        var history = JsonSerializer.Serialize(after, ResourceJson.Options);
         var status = record.Status with { Since = store.Now, UpdatedAt = store.Now };
-        await store.WriteAsync(record with { Spec = spec, Status = status }, cancellationToken);
+        await store.WriteAsync(record with { History = history, Status = status }, cancellationToken);
     }
 
     /// <summary>A missing history must not count as empty, which would admit a revoked credential.</summary>
     private static UserHistory HistoryOf(KafkaOperation record) =>
         record switch
         {
-            { Spec.History: { } history } => JsonSerializer.Deserialize<UserHistory>(history, ResourceJson.Options)!,
+            { History: { } history } => JsonSerializer.Deserialize<UserHistory>(history, ResourceJson.Options)!,
             { Live: null } => new UserHistory(),
             _ => throw new KubernetesApiException(
                 HttpStatusCode.ServiceUnavailable,
                 OperationTracker.RecordUnavailable,
-                $"{record.Key} has no spec.history; wait until a worker has migrated it, or restore it"
+                $"{record.Key} has no history; wait until a worker has migrated it, or restore it"
             ),
         };
 

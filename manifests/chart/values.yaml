@@ -83,8 +83,8 @@ events:
 # nodes, StorageClasses, these namespaces and the webhook configurations. Only the worker then checks whether a
 # StorageClass allows volume expansion.
 watchNamespaces: []
-# Whether to create only namespaced objects. The release then has no CRDs, ClusterRoles or admission webhook, and does
-# not label its namespace.
+# Whether to create only namespaced objects. The release then has no CRDs, ClusterRoles, admission policies or
+# admission webhook, and does not label its namespace.
 namespaceScoped: false
 # Whether the worker sets the label `gitopskafka.io/operator=true` on the release namespace. The NetworkPolicies of
 # Kafka clusters admit GitOpsKafka only from a namespace with this label.

@@ -9,6 +9,7 @@ resources:
   - event-cluster.yaml
   - leases.yaml
   - network-policies.yaml
+  - policies.yaml
   - readers.yaml
   - reconciler.yaml
   - repository.yaml

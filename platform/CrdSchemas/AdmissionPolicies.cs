@@ -27,13 +27,15 @@ internal static class AdmissionPolicies
         + $"oldObject.metadata.?annotations[?'{MetadataKeys.DesiredHash}'].orValue('none')";
 
     /// <summary>
-    /// True unless a change of a cluster outside Git is blocked. Such a change may be reverted (see
-    /// <see cref="LastAppliedResource"/>), but CEL cannot parse the last applied spec. While the change is blocked,
-    /// only the webhook and the planner validate transitions against that spec.
+    /// True unless a cluster outside Git may have a change that no worker has applied. Such a change may be reverted
+    /// (see <see cref="LastAppliedResource"/>), but CEL cannot parse the last applied spec. Until the cluster is ready
+    /// again, only the webhook and the planner validate transitions against that spec.
     /// </summary>
     private const string NothingToUndo =
         $"oldObject.metadata.?annotations[?'{MetadataKeys.AppliedSpec}'].orValue('') == ''"
-        + " || !oldObject.?status.?conditions.orValue([]).exists(condition, condition.type == "
+        + " || oldObject.?status.?conditions.orValue([]).exists(condition, condition.type == 'Ready' && "
+        + "condition.status == 'True' && condition.?observedGeneration.orValue(0) == oldObject.metadata.generation)"
+        + " && !oldObject.status.conditions.exists(condition, condition.type == "
         + $"'{ReportedBlock.ConditionType}' && condition.status == 'True')";
 
     /// <summary>Returns all policies as YAML, with a header that marks the file as generated.</summary>
@@ -60,7 +62,11 @@ internal static class AdmissionPolicies
         {
             ["apiVersion"] = ApiVersion,
             ["kind"] = kind,
-            ["metadata"] = new JsonObject { ["name"] = name },
+            ["metadata"] = new JsonObject
+            {
+                ["name"] = name,
+                ["labels"] = new JsonObject { ["app.kubernetes.io/name"] = "gitopskafka" },
+            },
             ["spec"] = spec,
         };
 
@@ -90,10 +96,6 @@ internal static class AdmissionPolicies
             ]),
         };
 
-    /// <summary>
-    /// Returns the match conditions of a policy. The webhook configuration repeats only the first two, in
-    /// manifests/cel/Kustomization, because the webhook must see the other requests.
-    /// </summary>
     private static IEnumerable<JsonObject> Conditions(ResourceType type, RuleMoment moment)
     {
         yield return Condition(

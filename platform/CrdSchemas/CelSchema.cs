@@ -5,8 +5,7 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.CrdSchemas;
 
 /// <summary>
-/// Generates the schema of a kind with the rules that CEL can express, as <c>x-kubernetes-validations</c>, for
-/// Kubernetes 1.34 and later. Source:
+/// Generates the schema of a kind with the rules that CEL can express, as <c>x-kubernetes-validations</c>. Source:
 /// https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-rules.
 /// </summary>
 internal static class CelSchema
@@ -15,12 +14,29 @@ internal static class CelSchema
     public static JsonObject Root(ResourceKind kind)
     {
         var root = CrdSchema.Root(KindSchema.Of(kind));
-        var validations =
-            from rule in RuleSet.Of(kind.Type.Kind)
-            from constraint in rule.SchemaConstraints
-            group Validation(rule.Info.Id, constraint) by constraint.Scope;
-        foreach (var scope in validations)
-            FindSchema(root, scope.Key)["x-kubernetes-validations"] = new JsonArray([.. scope]);
+        foreach (var rule in RuleSet.Of(kind.Type.Kind))
+        {
+            foreach (var constraint in rule.SchemaConstraints)
+            {
+                var scope = FindSchema(root, constraint.Scope);
+                var validation = Validation(rule.Info.Id, constraint);
+                // The API server tolerates an existing violation only while the whole scope is unchanged. It has no
+                // old value for an item of an atomic list.
+                if (
+                    rule.Info.Moment == RuleMoment.State
+                    && (string?)scope["type"] is "object" or "array"
+                    && !constraint.Scope.EndsWith(']')
+                )
+                {
+                    var old = constraint.Expression.Replace("self", "oldSelf.value()", StringComparison.Ordinal);
+                    validation["rule"] = $"({constraint.Expression}) || oldSelf.hasValue() && !({old})";
+                    validation["optionalOldSelf"] = true;
+                }
+
+                (scope["x-kubernetes-validations"] ??= new JsonArray()).AsArray().Add(validation);
+            }
+        }
+
         return root;
     }
 

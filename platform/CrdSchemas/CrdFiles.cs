@@ -4,8 +4,8 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.CrdSchemas;
 
 /// <summary>
-/// The generated files: the CRDs for all Kubernetes versions in <c>manifests/crds</c>, the CRDs with CEL rules and the
-/// admission policies in <c>manifests/cel</c>, and the API reference and the JSON Schema in <c>docs/spec</c>.
+/// The generated files: the CRDs in <c>manifests/crds</c>, the admission policies in <c>manifests/install</c>, and the
+/// API reference and the JSON Schema in <c>docs/spec</c>.
 /// </summary>
 public static class CrdFiles
 {
@@ -19,8 +19,7 @@ public static class CrdFiles
     public static IEnumerable<(string Path, string Text)> All() =>
         [
             .. Kinds.Select(kind => ($"manifests/crds/{FileName(kind)}", CrdWriter.Write(kind))),
-            .. ResourceKinds.All.Select(kind => ($"manifests/cel/{FileName(kind)}", CrdWriter.WriteWithRules(kind))),
-            ("manifests/cel/policies.yaml", AdmissionPolicies.Write()),
+            ("manifests/install/policies.yaml", AdmissionPolicies.Write()),
             .. KindPages.All(),
             (EditorSchema.Path, EditorSchema.Write()),
         ];

@@ -28,6 +28,17 @@ public sealed record KafkaOperation
 
     public KafkaOperationStatus Status { get; init; } = new();
 
+    /// <summary>
+    /// The revoked credentials of a user, as JSON. The field is beside the spec, which is immutable, and the status,
+    /// which backup tools such as Velero do not restore.
+    /// </summary>
+    [JsonIgnore]
+    public string? History { get; init; }
+
+    /// <summary>The latest revision of the request.</summary>
+    [JsonIgnore]
+    public OperationRevision Revision => Status.Revision ?? Spec.ToRevision();
+
     /// <summary>The object from which the record was read; null if it is not stored yet.</summary>
     [JsonIgnore]
     public KubeObject? Live { get; init; }
@@ -43,10 +54,10 @@ public sealed record KafkaOperation
     public ObjectKey Key => new OperationKey(Spec.Type, Spec.Server, Spec.Target, Spec.Request).Under(Parent);
 
     [JsonIgnore]
-    public ResourceKey Resource => ResourceKey.Parse(Spec.Resource);
+    public ResourceKey Resource => ResourceKey.Parse(Revision.Resource);
 
     [JsonIgnore]
-    public ResourceKey Parent => ResourceKey.Parse(Spec.Parent);
+    public ResourceKey Parent => ResourceKey.Parse(Revision.Parent);
 
     public bool IsWaiting => Status.Phase == OperationPhase.Waiting;
 
@@ -68,7 +79,7 @@ public sealed record KafkaOperation
     /// <summary>What an approval names: the request, with the start of the hash of its parameters.</summary>
     [JsonIgnore]
     public string ApprovalResult =>
-        Approval.OfSetting(Spec.Type, Spec.Hash is { Length: > 6 } hash ? $"{Spec.Request}@{hash[..6]}" : Spec.Request);
+        Approval.OfSetting(Spec.Type, Revision.Hash is { Length: > 6 } hash ? $"{Spec.Request}@{hash[..6]}" : Spec.Request);
 
     /// <summary>Whether the annotation approves this request. A worker checks its end before it stores it.</summary>
     [JsonIgnore]
@@ -93,24 +104,29 @@ public sealed record KafkaOperation
     /// </summary>
     [JsonIgnore]
     public string RequestInGit =>
-        Spec.Commit is { } commit
+        Revision.Commit is { } commit
             ? $"commit {commit}, or the earlier edit of {Resource} with the request if both were applied together"
             : $"the change of {Resource}";
 
     /// <summary>Returns whether the ID is known to be handled with other parameters, so these never run.</summary>
     public bool HasResultOfOtherThan(string hash) =>
-        Status.Phase is OperationPhase.Succeeded or OperationPhase.Skipped && Spec.Hash.Length > 0 && Spec.Hash != hash;
+        Status.Phase is OperationPhase.Succeeded or OperationPhase.Skipped && Revision.Hash.Length > 0 && Revision.Hash != hash;
+
+    /// <summary>Returns the status with another revision of the request.</summary>
+    public KafkaOperationStatus StatusFor(OperationRevision revision) =>
+        revision == Revision ? Status : Status with { Revision = revision };
 
     /// <returns>Null if the object is not a valid record, or if its name is not the one of its key.</returns>
     public static KafkaOperation? Read(KubeObject live)
     {
+        var history = live.Json.Text("history") ?? live.At("spec")?.Text("history");
         try
         {
             if (
                 live.At("spec")?.Deserialize<KafkaOperationSpec>(ResourceJson.Options) is not { } spec
-                || ReadStatus(spec) is not { } status
-                || !IsResource(spec.Resource)
-                || !IsResource(spec.Parent)
+                || ReadStatus() is not { } status
+                || !IsResource((status.Revision ?? spec).Resource)
+                || !IsResource((status.Revision ?? spec).Parent)
             )
                 return null;
 
@@ -118,6 +134,7 @@ public sealed record KafkaOperation
             {
                 Spec = spec,
                 Status = status,
+                History = history,
                 Live = live,
                 ResourceUid = live.Label(ResourceUidLabel),
             };
@@ -130,27 +147,28 @@ public sealed record KafkaOperation
         }
 
         // A history is complete without its status.
-        KafkaOperationStatus? ReadStatus(KafkaOperationSpec spec) =>
+        KafkaOperationStatus? ReadStatus() =>
             live.At("status")?.Deserialize<KafkaOperationStatus>(ResourceJson.Options)
-            ?? (spec.History is null ? null : new KafkaOperationStatus { Phase = OperationPhase.Succeeded });
+            ?? (history is null ? null : new KafkaOperationStatus { Phase = OperationPhase.Succeeded });
 
         static bool IsResource(string text) =>
             ResourceKey.TryParse(text, out var key) && ResourceKinds.Find(key.Kind) is not null;
     }
 
     /// <summary>Returns the object to apply. It has no owner, so that it outlives the resources.</summary>
-    public KubeObject ToObject() =>
-        KubeObject.Of(
-            Key.Type,
-            new JsonObject
-            {
-                ["apiVersion"] = Key.Type.ApiVersion,
-                ["kind"] = Key.Type.Kind,
-                ["metadata"] = ToMetadata(),
-                ["spec"] = WithoutEmptyStrings(Spec),
-                ["status"] = WithoutEmptyStrings(Status),
-            }
-        );
+    public KubeObject ToObject()
+    {
+        var json = Key.Type.NewObject(ToMetadata());
+        // The API server compares the JSON, in which a stored spec may omit a field that has its default.
+        json["spec"] =
+            Live?.At("spec") is { } stored && stored.Deserialize<KafkaOperationSpec>(ResourceJson.Options) == Spec
+                ? JsonObject.Create(stored)
+                : WithoutEmptyStrings(Spec);
+        json["status"] = WithoutEmptyStrings(Status);
+        if (History is not null)
+            json["history"] = History;
+        return KubeObject.Of(Key.Type, json);
+    }
 
     private JsonObject ToMetadata()
     {
@@ -176,11 +194,11 @@ public sealed record KafkaOperation
             Resource,
             $"{Key.Namespace}/{Key.Name}",
             Status.Attempt,
-            Spec.Description,
+            Revision.Description,
             IsFinished ? $"{Status.Phase}" : "Approved",
             Status.Since,
             Status.Message,
-            Spec.Commit,
+            Revision.Commit,
             [.. Status.Details ?? []]
         );
 

@@ -3,8 +3,8 @@ using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Operations;
 
-/// <summary>What was requested, and by whom. Immutable.</summary>
-public sealed record KafkaOperationSpec
+/// <summary>What was first requested, and by whom. The API server rejects every change. Immutable.</summary>
+public sealed record KafkaOperationSpec : OperationRevision
 {
     [Description("The type of the operation, such as group-reset.")]
     public string Type { get; init; } = "";
@@ -18,33 +18,11 @@ public sealed record KafkaOperationSpec
     [Description("The ID of the request.")]
     public string Request { get; init; } = "";
 
-    [Description("What the operation does.")]
-    public string Description { get; init; } = "";
-
-    [Description("A hash of the parameters of the request.")]
-    public string Hash { get; init; } = "";
-
-    [Description("The resource that has the request, as Kind/namespace/name.")]
-    public string Resource { get; init; } = "";
-
-    [Description("The resource of the server, as Kind/namespace/name.")]
-    public string Parent { get; init; } = "";
-
-    [Description("The origin of the request: commit, kubectl, drift or automatic.")]
-    public string Cause { get; init; } = "";
-
-    [Description("The SHA of the last commit that edited the manifest before the request was applied, if it is known.")]
-    public string? Commit { get; init; }
-
-    [Description("The author of that commit, the field managers of a manual request, or why it is automatic.")]
-    public string? RequestedBy { get; init; }
-
     /// <summary>Whether the same request can return, as an ID in Git can, and must then not run again.</summary>
     [Description("Whether the record is never deleted, because its request could return.")]
     public bool Remembered { get; init; }
 
-    /// <summary>It is not in the status, because backup tools such as Velero restore a record without that.</summary>
-    [Description("The revoked credentials of a user, as JSON. Only a record of the type user-history has it.")]
+    [Description("The revoked credentials that release 0.2.0 stored. The field history of the record replaces it.")]
     public string? History { get; init; }
 
     /// <summary>It distinguishes a repeated request from the first one.</summary>

@@ -7,6 +7,9 @@ namespace GitOpsKafka.Platform.Operations;
 /// <summary>The API of <see cref="KafkaOperation"/>. No manifest declares this kind, so it has no module.</summary>
 public sealed class OperationKind : ResourceKind
 {
+    /// <summary>The message with which the API server rejects a change of the spec.</summary>
+    public const string ImmutableSpec = "is immutable; approve or cancel the operation, or make a new request";
+
     private OperationKind()
         : base(ResourceType.KafkaOperations, typeof(KafkaOperation)) { }
 

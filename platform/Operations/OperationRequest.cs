@@ -55,5 +55,5 @@ public sealed record OperationRequest(OperationKey Key, ResourceKey Parent, stri
     /// <summary>Returns whether a record has the final result of this request.</summary>
     public bool IsConcludedBy(KafkaOperation? record) =>
         record is not null
-        && (record.IsFinal || (record.Status.Phase == OperationPhase.Rejected && record.Spec.Hash == Hash));
+        && (record.IsFinal || (record.Status.Phase == OperationPhase.Rejected && record.Revision.Hash == Hash));
 }

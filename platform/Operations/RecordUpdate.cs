@@ -1,7 +1,7 @@
 namespace GitOpsKafka.Platform.Operations;
 
 /// <summary>One write of a record. Immutable.</summary>
-/// <param name="Record">The record with its next spec and its stored status.</param>
+/// <param name="Record">The record with its stored status.</param>
 /// <param name="Status">The next status.</param>
 public sealed record RecordUpdate(KafkaOperation Record, KafkaOperationStatus Status)
 {

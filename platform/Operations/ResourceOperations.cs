@@ -63,44 +63,36 @@ public static class ResourceOperations
                         updates.Add(new RecordUpdate(record, record.Status) { Result = result });
                 }
                 else if (
-                    Update(WithCommit(record, type, operation, live, observed), operation) is var update
-                    && update != new RecordUpdate(record, record.Status)
+                    Update(record, type, operation, live, observed) is var update && update.Status != record.Status
                 )
                     updates.Add(update);
             }
 
             foreach (var operation in due.Values)
-                updates.Add(Update(Create(type, operation, ++number, live, observed), operation));
+                updates.Add(Update(Create(type, operation, ++number, live, observed), type, operation, live, observed));
         }
 
         return updates;
     }
 
-    /// <summary>The writer that has opened a record may not have known its commit.</summary>
-    private static KafkaOperation WithCommit(
+    private static RecordUpdate Update(
         KafkaOperation record,
         OperationType type,
         DueOperation operation,
         KubeObject live,
         ObservedState observed
-    ) =>
-        record.Spec is { Cause: "commit", Commit: null }
-            ? record with
-            {
-                Spec = record.Spec with { Commit = type.FindCommit(operation, live, observed) },
-            }
-            : record;
-
-    private static RecordUpdate Update(KafkaOperation record, DueOperation operation)
+    )
     {
-        var status = operation.HasStarted ? record.Status with { Phase = OperationPhase.Running } : record.Status;
-        return new RecordUpdate(
-            record with
-            {
-                Spec = record.Spec with { Description = operation.Description },
-            },
-            operation.State is null ? status : status.WithState(operation.State)
-        );
+        var revision = record.Revision with { Description = operation.Description };
+
+        // The writer that has opened a record may not have known its commit.
+        if (revision is { Cause: "commit", Commit: null })
+            revision = revision with { Commit = type.FindCommit(operation, live, observed) };
+
+        var status = record.StatusFor(revision);
+        if (operation.HasStarted)
+            status = status with { Phase = OperationPhase.Running };
+        return new RecordUpdate(record, operation.State is null ? status : status.WithState(operation.State));
     }
 
     /// <summary>The name follows from the number, so two workers cannot both create a record for one operation.</summary>

@@ -84,7 +84,9 @@ public sealed record PodTemplate
 
     [MaxLength(16)]
     [Description(
-        "Sidecar containers, as in a pod spec. " + "The generated NetworkPolicy allows all traffic to their ports."
+        "Sidecar containers, as in a pod spec. The generated NetworkPolicy allows all traffic to their ports. "
+            + "In a restricted namespace, each needs a securityContext that drops ALL capabilities and sets "
+            + "allowPrivilegeEscalation: false."
     )]
     public IReadOnlyList<FreeFormObject> Sidecars { get; init; } = [];
 

@@ -85,8 +85,8 @@ internal sealed class Rule
         new(Info with { Tier = RuleTier.Schema }, _check) { SchemaConstraints = constraints };
 
     /// <summary>
-    /// Returns a copy of the rule that an admission policy also enforces. The cluster administrator may omit or change
-    /// the policy.
+    /// Returns a copy of the rule that an admission policy also enforces. A policy can depend on the requester, but
+    /// an installation without cluster-scoped objects has none.
     /// </summary>
     public Rule InPolicy(params ImmutableArray<CelConstraint> constraints) =>
         new(Info with { Tier = RuleTier.Policy }, _check) { PolicyConstraints = constraints };

@@ -11,15 +11,14 @@ public sealed class ToyKindGenerationTests
 {
     [Theory]
     [InlineData("manifests/crds/gitopskafka.io_banners.yaml", "The text to display.")]
-    [InlineData("manifests/cel/gitopskafka.io_banners.yaml", "oldSelf")]
-    [InlineData("manifests/cel/policies.yaml", "banners")]
+    [InlineData("manifests/crds/gitopskafka.io_banners.yaml", "oldSelf")]
+    [InlineData("manifests/install/policies.yaml", "banners")]
     [InlineData("docs/spec/Banner.md", "BAN-01")]
     public void Generated_file_describes_the_kind(string path, string expected) =>
         Assert.Contains(expected, CrdFiles.All().Single(file => file.Path == path).Text, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("crd-files", "gitopskafka.io_banners.yaml")]
-    [InlineData("crd-patches", "gitopskafka.io_banners.yaml")]
     [InlineData("argocd-health", "gitopskafka.io_Banner:")]
     [InlineData("view-rules", "banners]")]
     [InlineData("reconciler-rules", "banners]")]

@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
@@ -204,7 +205,7 @@ public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper ou
         });
 
     [SkippableFact]
-    public Task Approval_is_recorded_with_the_authenticated_user() =>
+    public Task Record_has_an_immutable_spec_and_names_the_user_who_approves_it() =>
         RunOnPlatformAsync(async () =>
         {
             var waiting = new KafkaOperation
@@ -247,6 +248,18 @@ public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper ou
 
                 var approved = KafkaOperation.Read((await Platform.Api.GetAsync(key, default))!)!;
                 Assert.Equal("user ada", approved.AuthorOf(MetadataKeys.Approve));
+
+                // Not even a worker can change the spec, but it can store a revision and a history.
+                var edited = approved with { Spec = approved.Spec with { Hash = "another" } };
+                var rejection = await Assert.ThrowsAsync<KubernetesApiException>(() =>
+                    Platform.Api.ApplyAsync(edited.ToObject(), new("gitopskafka"), default)
+                );
+                Assert.Contains(OperationKind.ImmutableSpec, rejection.Message, StringComparison.Ordinal);
+                var revised = approved with { Status = approved.StatusFor(edited.Spec.ToRevision()), History = "{}" };
+                var stored = KafkaOperation.Read(
+                    await Platform.Api.ApplyAsync(revised.ToObject(), new("gitopskafka"), default)
+                )!;
+                Assert.Equal((waiting.Spec, "another", "{}"), (stored.Spec, stored.Revision.Hash, stored.History));
             }
             finally
             {

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
@@ -25,34 +24,23 @@ public abstract class InstallTests(LivePlatform platform, ITestOutputHelper outp
                 "Deployment",
                 "Service",
                 "ConfigMap",
+                "ValidatingAdmissionPolicy",
+                "ValidatingAdmissionPolicyBinding",
                 "ValidatingWebhookConfiguration"
             )
         );
 
-    /// <summary>Servers without CEL support drop the constraints and accept the rest.</summary>
+    /// <summary>Every other test relies on this default to prove that its pods are restricted.</summary>
     [SkippableFact]
-    public Task Crds_with_cel_constraints_are_accepted_by_every_server() =>
+    public Task Namespace_of_a_test_rejects_a_pod_that_is_not_restricted() =>
         RunOnPlatformAsync(async () =>
         {
-            var crds = CrdFiles
-                .All()
-                .Where(file => file.Path.StartsWith("manifests/cel/gitopskafka.io_", StringComparison.Ordinal))
-                .Select(file => file.Text);
+            var run = await Platform.Kubectl.RunAsync(default, "run", "open", "--image=open", "--dry-run=server");
 
-            (
-                await Platform.Kubectl.RunAsync(
-                    string.Join("---\n", crds),
-                    default,
-                    "replace",
-                    "--dry-run=server",
-                    "--validate=false",
-                    "-f",
-                    "-"
-                )
-            ).EnsureSuccess();
+            Assert.Contains("violates PodSecurity \"restricted:latest\"", run.Error, StringComparison.Ordinal);
         });
 
-    protected async Task AssertAcceptedAsync(string folder, params string[] kinds)
+    private async Task AssertAcceptedAsync(string folder, params string[] kinds)
     {
         var objects = (await Platform.Kubectl.GetAsync(default, "kustomize", folder))
             .Split('\n')
@@ -84,20 +72,4 @@ public sealed class OldServerInstallTests(OldServerPlatform platform, ITestOutpu
 
 [Collection(ModernServerCollection.Name)]
 public sealed class ModernServerInstallTests(ModernServerPlatform platform, ITestOutputHelper output)
-    : InstallTests(platform, output)
-{
-    [SkippableFact]
-    [Trait("Category", "Soak")]
-    public Task Cel_overlay_is_accepted_by_a_modern_server() =>
-        RunOnPlatformAsync(async () =>
-        {
-            using var folder = new TempFolder("overlay");
-            await AssertAcceptedAsync(
-                CelOverlay.Write(folder),
-                "CustomResourceDefinition",
-                "ValidatingAdmissionPolicy",
-                "ValidatingAdmissionPolicyBinding",
-                "ValidatingWebhookConfiguration"
-            );
-        });
-}
+    : InstallTests(platform, output);

@@ -20,7 +20,6 @@ internal static class KindSections
         new Dictionary<string, string[]>(StringComparer.Ordinal)
         {
             ["crd-files"] = [.. CrdFiles.Kinds.Select(kind => $"- {CrdFile(kind)}")],
-            ["crd-patches"] = [.. ResourceKinds.All.Select(kind => $"- path: {CrdFile(kind)}")],
             ["argocd-health"] = [.. HealthChecks()],
             ["view-rules"] =
             [

@@ -313,6 +313,7 @@ public sealed class ControlPlane : IAsyncDisposable
     {
         File.WriteAllText(folder.File("tokens.csv"), $"{token},admin,admin,\"system:masters\"\n");
         File.WriteAllText(folder.File("ca.crt"), Ca.CertificatePem);
+        File.WriteAllText(folder.File("admission.yaml"), ControlPlaneArguments.AdmissionConfiguration);
         File.WriteAllText(folder.File("audit-policy.yaml"), auditPolicy);
         Ca.WriteServerCertificate(
             folder.File("apiserver.crt"),

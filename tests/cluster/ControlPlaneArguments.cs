@@ -8,6 +8,19 @@ internal static class ControlPlaneArguments
     /// <summary>The flag that disables fsync. etcd supports it from version 3.4.</summary>
     public const string NoFsync = "--unsafe-no-fsync";
 
+    /// <summary>Makes every namespace without a label of its own enforce the restricted Pod Security Standard.</summary>
+    public const string AdmissionConfiguration = """
+        apiVersion: apiserver.config.k8s.io/v1
+        kind: AdmissionConfiguration
+        plugins:
+          - name: PodSecurity
+            configuration:
+              apiVersion: pod-security.admission.config.k8s.io/v1
+              kind: PodSecurityConfiguration
+              defaults: {enforce: restricted, enforce-version: latest}
+
+        """;
+
     // Endpoints must not be loopback addresses, and without pods nothing needs the endpoints of the "kubernetes"
     // Service.
     private static readonly string[] LoopbackOnlyFlags =
@@ -72,6 +85,7 @@ internal static class ControlPlaneArguments
             "--authorization-mode=RBAC",
             // As on OpenShift, changing the owner of an object requires the permission to delete that object.
             "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
+            $"--admission-control-config-file={folder.File("admission.yaml")}",
             "--allow-privileged",
             $"--service-account-key-file={folder.File("service-accounts.pub")}",
             $"--service-account-signing-key-file={folder.File("service-accounts.key")}",

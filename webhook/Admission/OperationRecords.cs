@@ -14,7 +14,7 @@ internal static class OperationRecords
 {
     private const string Detail = "only a worker may set it; approve or cancel the operation instead";
 
-    private static readonly string[] WorkerFields = ["spec", "status"];
+    private static readonly string[] WorkerFields = ["spec", "status", "history"];
 
     private static readonly string[] WorkerLabels = [MetadataKeys.Source, KafkaOperation.ResourceUidLabel];
 

@@ -85,7 +85,8 @@ internal sealed class ResetLedgerLoop(IKubernetesApi kubernetes, WatchCaches cac
                 return false;
             if (stored.IsRunning || stored.IsFinal)
                 return true;
-            record = stored with { Status = record.Status with { Attempt = stored.Status.Attempt } };
+            var status = record.Status with { Attempt = stored.Status.Attempt, Revision = stored.Status.Revision };
+            record = stored with { Status = status };
         }
 
         await new TrackedOperation(store, record).SaveAsync(record.Status, cancellationToken);

@@ -9,14 +9,14 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Migrations.Users;
 
-/// <summary>Moves the revoked credentials of a user from the status of its record to the spec.</summary>
+/// <summary>Moves the revoked credentials of a user out of the status of its record.</summary>
 internal sealed class UserHistoryLoop(OperationStore store) : ControlLoop
 {
     public override LoopSettings Settings { get; } =
         new("migrate", ResourceType.KafkaOperations) { IsSequential = true };
 
     public override bool Selects(KubeObject live, ObservedState observed) =>
-        live.At("spec")?.Text("type") == UserOperations.History.Name && live.At("spec", "history") is null;
+        live.At("spec")?.Text("type") == UserOperations.History.Name && KafkaOperation.Read(live) is { History: null };
 
     public override ResourceKey? OwnerOf(KubeObject live) => KafkaOperation.Read(live)?.Resource;
 
@@ -25,7 +25,7 @@ internal sealed class UserHistoryLoop(OperationStore store) : ControlLoop
         var record = KafkaOperation.Read(item.Live)!;
         var migrated = record with
         {
-            Spec = record.Spec with { History = record.Status.State ?? "{}" },
+            History = record.Status.State ?? "{}",
             Status = record.Status with { State = null },
         };
         try

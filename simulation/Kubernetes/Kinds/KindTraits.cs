@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes.Apply;
 
@@ -36,7 +37,14 @@ internal sealed record KindTraits(ResourceType Type, FieldRules Fields)
         return (type.Group, type.Kind) switch
         {
             (ResourceKinds.Group, _) => ForCustomResource(traits),
-            _ when type == ResourceType.KafkaOperations => traits with { HasGeneration = true },
+            _ when type == ResourceType.KafkaOperations => traits with
+            {
+                HasGeneration = true,
+                Validate = static (old, json) =>
+                    old is null || JsonNode.DeepEquals(old["spec"], json["spec"])
+                        ? []
+                        : [$"spec: Forbidden: {OperationKind.ImmutableSpec}"],
+            },
             ("apps", "StatefulSet") => traits with
             {
                 HasStatus = true,

@@ -88,6 +88,12 @@ internal sealed class Installation(
     public async ValueTask DisposeAsync()
     {
         await TestNamespaces.ReleaseVolumesAsync(cluster, [Namespace]);
+        await cluster.Kubectl.GetAsync(
+            None,
+            "delete",
+            "validatingadmissionpolicybindings,validatingadmissionpolicies",
+            "--selector=app.kubernetes.io/name=gitopskafka"
+        );
         // "kubectl delete -k" would delete the CRDs, and with them the clusters of the other tests. Wait for the
         // deletion, so that the next tests do not find a terminating namespace.
         var deletion = await cluster.Kubectl.RunAsync(

@@ -33,8 +33,11 @@ internal sealed class TestNamespaces(NodeCluster cluster)
     /// </exception>
     public async Task CreateAsync(string name)
     {
-        if (_created.Add(name))
-            (await cluster.Kubectl.RunAsync(None, "create", "namespace", name)).EnsureSuccess();
+        if (!_created.Add(name))
+            return;
+        await cluster.Kubectl.GetAsync(None, "create", "namespace", name);
+        // An existing cluster does not have the default of the local control plane.
+        await cluster.Kubectl.GetAsync(None, "label", "namespace", name, "pod-security.kubernetes.io/enforce=restricted");
     }
 
     /// <summary>

@@ -63,12 +63,13 @@ spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       terminationGracePeriodSeconds: 1
-      securityContext: {runAsUser: 1000, fsGroup: 1000}
+      securityContext: {runAsNonRoot: true, runAsUser: 1000, fsGroup: 1000, seccompProfile: {type: RuntimeDefault}}
       affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {role: controller}}}}]}}
       containers:
         - name: kafka
           image: apache/kafka:4.3.1
           command: [sh, /config/start.sh]
+          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           env: [{name: ROLE, value: controller}, {name: LISTENER, value: CONTROLLER}, {name: LOG_DIR, value: /tmp}]
           resources: {requests: {cpu: 50m, memory: 384Mi}}
           readinessProbe: {tcpSocket: {port: 9090}, periodSeconds: 1}
@@ -90,12 +91,13 @@ spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       terminationGracePeriodSeconds: 1
-      securityContext: {runAsUser: 1000, fsGroup: 1000}
+      securityContext: {runAsNonRoot: true, runAsUser: 1000, fsGroup: 1000, seccompProfile: {type: RuntimeDefault}}
       affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {role: broker}}}}]}}
       containers:
         - name: kafka
           image: apache/kafka:4.3.1
           command: [sh, /config/start.sh]
+          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           env: [{name: ROLE, value: broker}, {name: LISTENER, value: PLAIN}, {name: LOG_DIR, value: /tmp}]
           resources: {requests: {cpu: 50m, memory: 384Mi}}
           readinessProbe: {tcpSocket: {port: 9092}, periodSeconds: 1}

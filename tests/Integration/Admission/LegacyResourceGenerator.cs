@@ -6,8 +6,8 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Tests.Integration.Admission;
 
 /// <summary>
-/// Generates random resources that satisfy the schema but mostly violate rules, as if they had been created before the
-/// rules existed.
+/// Generates random resources that satisfy the CRDs but mostly violate rules, as if they had been created before the
+/// rules existed. <see cref="Cel.PolicyTests"/> covers the resources that violate the CRDs.
 /// </summary>
 internal sealed class LegacyResourceGenerator(Random random)
 {
@@ -61,7 +61,7 @@ internal sealed class LegacyResourceGenerator(Random random)
                     new Listener { Name = "plain", Port = 9092 },
                     new Listener
                     {
-                        Name = Pick("controller", "tls"),
+                        Name = "tls",
                         Port = Pick(9092, 9093),
                         Authentication = new ListenerAuthentication(),
                     },
@@ -93,7 +93,7 @@ internal sealed class LegacyResourceGenerator(Random random)
             Replicas = random.Next(1, 7),
             Storage = Pick(
                 null,
-                new Storage { Volumes = [new Volume { Id = 0, Size = Quantity.Parse(Pick("0", "100Mi", "10Gi")) }] }
+                new Storage { Volumes = [new Volume { Id = 0, Size = Quantity.Parse("10Gi") }] }
             ),
             Jvm = new JvmOptions { Heap = Quantity.Parse("8Gi") },
             Resources = new ComputeResources

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
+using System.Net.Http.Headers;
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -25,16 +26,16 @@ using k8s.Models;
 
 namespace GitOpsKafka.Tests.Integration.Cel;
 
-/// <summary>A Kubernetes 1.36 API server with the generated CEL manifests and no webhook. Thread-safe.</summary>
+/// <summary>An API server with the generated CRDs and no webhook. Thread-safe.</summary>
 internal sealed class CelServer : IAsyncDisposable
 {
     private static readonly CancellationToken None = CancellationToken.None;
 
-    private readonly ModernApiServer _server;
+    private readonly ControlPlane _server;
     private readonly Kubernetes _client;
     private readonly ConcurrentDictionary<ResourceKey, string> _resourceVersions = new();
 
-    private CelServer(ModernApiServer server) => (_server, _client) = (server, server.CreateClient());
+    private CelServer(ControlPlane server) => (_server, _client) = (server, server.CreateClient());
 
     public Kubectl Kubectl => _server.Kubectl;
 
@@ -42,7 +43,9 @@ internal sealed class CelServer : IAsyncDisposable
     /// <param name="manifests">The CRDs, and optionally the admission policies, as YAML.</param>
     public static async Task<CelServer> StartAsync(IEnumerable<string> manifests)
     {
-        var server = await ModernApiServer.StartStandaloneAsync(None);
+        var dependencies = TestDependencies.Current.Modern;
+        Skip.If(dependencies.ControlPlaneSkipReason is not null, dependencies.ControlPlaneSkipReason);
+        var server = await ControlPlane.StartAsync(None, dependencies);
         try
         {
             (await server.Kubectl.ApplyAsync(string.Join("---\n", manifests), None)).EnsureSuccess();
@@ -59,6 +62,7 @@ internal sealed class CelServer : IAsyncDisposable
                     ).ExitCode == 0,
                 "the kinds to be served"
             );
+            await server.Kubectl.GetAsync(None, "create", "namespace", "streaming");
             return new CelServer(server);
         }
         catch
@@ -67,6 +71,9 @@ internal sealed class CelServer : IAsyncDisposable
             throw;
         }
     }
+
+    public Task CreateNamespaceAsync(string name) =>
+        _client.CoreV1.CreateNamespaceAsync(new V1Namespace { Metadata = new V1ObjectMeta { Name = name } });
 
     /// <summary>Creates a resource, including its status.</summary>
     public async Task CreateAsync(Resource resource)
@@ -153,6 +160,12 @@ internal sealed class CelServer : IAsyncDisposable
         }
     }
 
+    /// <summary>Sends a merge patch, and throws if the server rejects it.</summary>
+    public Task PatchAsync(Resource resource, string patch, string subresource = "") =>
+        SendAsync(HttpMethod.Patch, resource, subresource, patch);
+
+    public Task DeleteAsync(Resource resource) => SendAsync(HttpMethod.Delete, resource, "", null);
+
     public static object SpecOf(Resource resource) =>
         resource switch
         {
@@ -179,6 +192,19 @@ internal sealed class CelServer : IAsyncDisposable
     {
         _client.Dispose();
         await _server.DisposeAsync();
+    }
+
+    private async Task SendAsync(HttpMethod method, Resource resource, string subresource, string? patch)
+    {
+        var (type, metadata) = (ResourceKinds.Get(resource.Kind).Type, resource.Metadata);
+        using var request = new HttpRequestMessage(
+            method,
+            $"apis/{type.ApiVersion}/namespaces/{metadata.Namespace}/{type.Plural}/{metadata.Name}{subresource}"
+        );
+        if (patch is not null)
+            request.Content = new StringContent(patch, new MediaTypeHeaderValue("application/merge-patch+json"));
+        using var response = await _server.Http.SendAsync(request, None);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(None));
     }
 
     private static JsonElement ToRequestBody(Resource resource, string? resourceVersion) =>

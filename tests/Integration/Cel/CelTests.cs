@@ -13,7 +13,7 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Cel;
 
-/// <summary>Tests what the CEL constraints in the CRDs reject on Kubernetes 1.36 without the webhook.</summary>
+/// <summary>Tests what the CEL constraints in the CRDs reject without the webhook.</summary>
 public sealed partial class CelTests(ITestOutputHelper output)
 {
     private const int WriteCount = 2_000;
@@ -24,13 +24,13 @@ public sealed partial class CelTests(ITestOutputHelper output)
     [
         .. CrdFiles
             .All()
-            .Where(file => file.Path.StartsWith("manifests/cel/gitopskafka.io_", StringComparison.Ordinal))
+            .Where(file => file.Path.StartsWith("manifests/crds/", StringComparison.Ordinal))
             .Select(file => file.Text),
     ];
 
     internal static readonly string Policies = CrdFiles
         .All()
-        .Single(file => file.Path == "manifests/cel/policies.yaml")
+        .Single(file => file.Path == "manifests/install/policies.yaml")
         .Text;
 
     private static readonly HashSet<string> SchemaRuleIds =
@@ -42,10 +42,6 @@ public sealed partial class CelTests(ITestOutputHelper output)
     [Trait("Category", "Soak")]
     public async Task Crd_constraints_reject_the_same_writes_as_the_rules_with_the_same_messages()
     {
-        Skip.If(
-            TestDependencies.Current.ModernApiServerSkipReason is not null,
-            TestDependencies.Current.ModernApiServerSkipReason
-        );
         await using var server = await CelServer.StartAsync(Crds);
         foreach (
             var resource in (Resource[])
@@ -95,10 +91,6 @@ public sealed partial class CelTests(ITestOutputHelper output)
     [Trait("Category", "Soak")]
     public async Task Crds_are_accepted_with_doubled_size_limits()
     {
-        Skip.If(
-            TestDependencies.Current.ModernApiServerSkipReason is not null,
-            TestDependencies.Current.ModernApiServerSkipReason
-        );
         var doubled = Crds.Select(text =>
                 SizeLimitPattern()
                     .Replace(text, match =>
@@ -120,10 +112,6 @@ public sealed partial class CelTests(ITestOutputHelper output)
     [Trait("Category", "Soak")]
     public async Task Server_drops_no_field_of_the_crds_and_policies()
     {
-        Skip.If(
-            TestDependencies.Current.ModernApiServerSkipReason is not null,
-            TestDependencies.Current.ModernApiServerSkipReason
-        );
         string[] files = [.. Crds, Policies];
         await using var server = await CelServer.StartAsync(files);
 

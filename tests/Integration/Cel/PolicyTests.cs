@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Planning;
@@ -12,7 +14,7 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Cel;
 
-/// <summary>Tests what the ValidatingAdmissionPolicies reject on Kubernetes 1.36 without the webhook.</summary>
+/// <summary>Tests what the ValidatingAdmissionPolicies reject without the webhook.</summary>
 public sealed class PolicyTests(ITestOutputHelper output)
 {
     private static readonly CancellationToken None = CancellationToken.None;
@@ -41,10 +43,6 @@ public sealed class PolicyTests(ITestOutputHelper output)
     [Trait("Category", "Soak")]
     public async Task Policies_reject_the_same_writes_as_the_rules_with_the_same_messages()
     {
-        Skip.If(
-            TestDependencies.Current.ModernApiServerSkipReason is not null,
-            TestDependencies.Current.ModernApiServerSkipReason
-        );
         await using var server = await CelServer.StartAsync(CelTests.Crds);
         var writes = new ConcurrentBag<RuleInput>();
         await Parallel.ForEachAsync(
@@ -58,6 +56,7 @@ public sealed class PolicyTests(ITestOutputHelper output)
             {
                 // Most examples use the same resource names, so each one gets its own namespace.
                 var isolatedNamespace = $"{example.Item.Id}-{example.Index}".ToLowerInvariant();
+                await server.CreateNamespaceAsync(isolatedNamespace);
                 var write = new RuleInput(
                     InNamespace(isolatedNamespace, example.Item.Write.Old),
                     InNamespace(isolatedNamespace, example.Item.Write.New),
@@ -71,6 +70,7 @@ public sealed class PolicyTests(ITestOutputHelper output)
                 if (write is not { Old: null, New: { } desired })
                     return;
                 // A resource that existed before its policy may remain unchanged.
+                await server.CreateNamespaceAsync($"{isolatedNamespace}-old");
                 var old = InNamespace($"{isolatedNamespace}-old", desired);
                 await server.CreateAsync(old);
                 writes.Add(new RuleInput(old, old, NoRelatedResources.Instance));
@@ -112,6 +112,61 @@ public sealed class PolicyTests(ITestOutputHelper output)
         Assert.Empty(PolicyRuleIds.Except(matchedRuleIds));
     }
 
+    /// <summary>The resources are the bad examples of the rules, and are created before the CRDs get their rules.</summary>
+    [SkippableFact]
+    [Trait("Category", "Soak")]
+    public async Task Resource_that_violates_a_constraint_can_be_edited_reported_and_deleted()
+    {
+        var ruleIds = ResourceKinds
+            .All.SelectMany(kind => RuleSet.Of(kind.Type.Kind))
+            .Where(rule => rule.Info.Moment == RuleMoment.State)
+            .Where(rule => !rule.SchemaConstraints.IsEmpty || !rule.PolicyConstraints.IsEmpty)
+            .Select(rule => rule.Info.Id)
+            .ToHashSet();
+        await using var server = await CelServer.StartAsync(
+            ResourceKinds.All.Select(kind => $"# {kind.Name}\n{WithoutRules(CrdWriter.Define(kind).ToNode())}\n")
+        );
+        var live = new List<(string RuleId, Resource Resource)>();
+        foreach (var example in RuleCases.All.Where(example => ruleIds.Contains(example.Id)))
+        {
+            if (example.Bad.New is not { } resource || await IsRejectedAsync(resource))
+                continue;
+            var isolatedNamespace = $"legacy-{live.Count}";
+            live.Add((example.Id, InNamespace(isolatedNamespace, resource)));
+            await server.CreateNamespaceAsync(isolatedNamespace);
+            await server.CreateAsync(live[^1].Resource);
+        }
+
+        (await server.Kubectl.ApplyAsync(string.Join("---\n", CelTests.Crds), None)).EnsureSuccess();
+        await EnforcePoliciesAsync(server);
+
+        await Assert.AllAsync(live, async entry =>
+        {
+            var (ruleId, resource) = entry;
+            if (await IsRejectedAsync(resource))
+                ruleIds.Remove(ruleId);
+            await server.PatchAsync(resource, """{"metadata": {"finalizers": ["example.com/hold"]}}""");
+            await server.PatchAsync(resource, """{"spec": {"deletionProtection": true}}""");
+            await server.PatchAsync(resource, """{"status": {"observedGeneration": 7}}""", "/status");
+            await server.PatchAsync(resource, """{"spec": {"deletionProtection": false}}""");
+            await server.DeleteAsync(resource);
+            await server.PatchAsync(resource, """{"metadata": {"finalizers": null}}""");
+        });
+        Assert.Empty(ruleIds);
+
+        async Task<bool> IsRejectedAsync(Resource resource) =>
+            await server.DryRunAsync(new(null, InNamespace("streaming", resource), NoRelatedResources.Instance))
+                is not null;
+
+        static JsonNode? WithoutRules(JsonNode? node)
+        {
+            (node as JsonObject)?.Remove("x-kubernetes-validations");
+            foreach (var child in (node as JsonObject)?.Select(field => field.Value) ?? node as JsonArray ?? [])
+                WithoutRules(child);
+            return node;
+        }
+    }
+
     /// <summary>
     /// A user who confirms a manual change does not also confirm its revert. The policy therefore exempts the worker if
     /// the desired hash is unchanged.
@@ -120,10 +175,6 @@ public sealed class PolicyTests(ITestOutputHelper output)
     [Trait("Category", "Soak")]
     public async Task Policy_allows_the_worker_to_revert_a_manual_change()
     {
-        Skip.If(
-            TestDependencies.Current.ModernApiServerSkipReason is not null,
-            TestDependencies.Current.ModernApiServerSkipReason
-        );
         await using var server = await CelServer.StartAsync(CelTests.Crds);
         (await server.Kubectl.ApplyAsync(UserManifest("scram-sha-512", "as-before"), None)).EnsureSuccess();
         await EnforcePoliciesAsync(server);
@@ -150,15 +201,11 @@ public sealed class PolicyTests(ITestOutputHelper output)
             );
     }
 
-    /// <summary>The change was made before the policy existed, and the planner asks the user to revert it.</summary>
+    /// <summary>The policy applies only if the status shows that a worker has applied the live spec.</summary>
     [SkippableFact]
     [Trait("Category", "Soak")]
-    public async Task Policy_allows_reverting_a_blocked_cluster_change()
+    public async Task Policy_allows_reverting_a_cluster_change_that_was_not_applied()
     {
-        Skip.If(
-            TestDependencies.Current.ModernApiServerSkipReason is not null,
-            TestDependencies.Current.ModernApiServerSkipReason
-        );
         await using var server = await CelServer.StartAsync(CelTests.Crds);
         var servers = new ZooKeeperNodes { Replicas = 3, Storage = Samples.Prod.Spec.Controllers!.Storage };
         var spec = Samples.Prod.Spec with { Version = "3.9.2", Controllers = null, Zookeeper = servers };
@@ -174,30 +221,24 @@ public sealed class PolicyTests(ITestOutputHelper output)
             },
         };
         var changed = applied with { Spec = applied.Spec with { InternalTls = true } };
-        var blocked = changed.Named("blocked") with
-        {
-            Status = new KafkaClusterStatus
-            {
-                Conditions =
-                [
-                    new Condition
-                    {
-                        Type = ReportedBlock.ConditionType,
-                        Status = "True",
-                        Reason = "InternalTlsChange",
-                        Message = "undo it",
-                    },
-                ],
-            },
-        };
-        await server.CreateAsync(changed);
-        await server.CreateAsync(blocked);
+        var ready = new Condition { Type = "Ready", Status = "True", Reason = "Ready", Message = "ready" };
+        var current = ready with { ObservedGeneration = 1 };
+        (string Name, Condition[] Conditions)[] states =
+        [
+            ("applied", [current]),
+            ("blocked", [current, current with { Type = ReportedBlock.ConditionType }]),
+            ("pending", [ready with { ObservedGeneration = 0 }]),
+            ("restored", []),
+        ];
+        foreach (var (name, conditions) in states)
+            await server.CreateAsync(changed.Named(name) with { Status = new() { Conditions = conditions } });
         await EnforcePoliciesAsync(server);
 
-        Assert.NotNull(await server.DryRunAsync(new RuleInput(changed, applied, NoRelatedResources.Instance)));
-        Assert.Null(
-            await server.DryRunAsync(new RuleInput(blocked, applied.Named("blocked"), NoRelatedResources.Instance))
-        );
+        await Assert.AllAsync(states, async state =>
+        {
+            var revert = new RuleInput(changed.Named(state.Name), applied.Named(state.Name), NoRelatedResources.Instance);
+            Assert.Equal(state.Name == "applied", await server.DryRunAsync(revert) is not null);
+        });
     }
 
     /// <summary>

@@ -34,7 +34,10 @@ internal sealed class SimulatedClusterResources
             """
             {"apiVersion": "v1", "kind": "Pod",
              "metadata": {"name": "orders-brokers-0", "namespace": "streaming", "labels": {"gitopskafka.io/cluster": "orders", "gitopskafka.io/role": "combined"}},
-             "spec": {"containers": [{"name": "kafka", "image": "apache/kafka:4.3.1"}]}, "status": {"hostIP": "127.0.0.1"}}
+             "spec": {"containers": [{"name": "kafka", "image": "apache/kafka:4.3.1",
+               "securityContext": {"runAsNonRoot": true, "allowPrivilegeEscalation": false,
+                 "capabilities": {"drop": ["ALL"]}, "seccompProfile": {"type": "RuntimeDefault"} }}]},
+             "status": {"hostIP": "127.0.0.1"}}
             """
         );
         await Api.ApplyAsync(pod, apply, default);

@@ -43,6 +43,13 @@ public sealed class ChartEquivalenceTests : IDisposable
         // Helm creates the namespace outside the release.
         kustomized.All.Remove(kustomized.Get("Namespace", "gitopskafka"));
 
+        // Kustomize does not know that these kinds are cluster-scoped. The API server ignores their namespace.
+        foreach (var kind in (string[])["ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding"])
+        {
+            foreach (var item in kustomized.OfKind(kind))
+                item["metadata"]!.AsObject().Remove("namespace");
+        }
+
         // The namespace of the base has the label, so it does not need this policy.
         chart.All.Remove(chart.Get("NetworkPolicy", "gitopskafka-event-cluster"));
 

@@ -176,7 +176,8 @@ public sealed class ChartReleaseTests(ITestOutputHelper output) : IAsyncLifetime
         var left = await Cluster.Kubectl.GetAsync(
             default,
             "get",
-            "crds,validatingwebhookconfigurations,mutatingwebhookconfigurations,clusterroles,clusterrolebindings",
+            "crds,validatingwebhookconfigurations,mutatingwebhookconfigurations,clusterroles,clusterrolebindings,"
+                + "validatingadmissionpolicies,validatingadmissionpolicybindings",
             "--selector=app.kubernetes.io/name=gitopskafka",
             "--output=jsonpath={.items[*].metadata.name}"
         );

@@ -363,6 +363,10 @@ public sealed class ChartRenderingTests : IDisposable
         Assert.Equal("gitopskafka-operators", chart.Variable("webhook", "Webhook__ConfigurationName"));
         var webhook = chart.Get("ValidatingWebhookConfiguration", "gitopskafka-operators")["webhooks"]![0]!;
         AssertIs("['2027', operators, streaming]", webhook["namespaceSelector"]!["matchExpressions"]![0]!["values"]);
+        const string Policy = "kafkatopics-delete.gitopskafka.io-operators";
+        var binding = chart.Get("ValidatingAdmissionPolicyBinding", Policy)["spec"]!;
+        Assert.Equal(NameOf(chart.Get("ValidatingAdmissionPolicy", Policy)), binding["policyName"]!.ToString());
+        Assert.True(JsonNode.DeepEquals(webhook["namespaceSelector"], binding["matchResources"]!["namespaceSelector"]));
         AssertIs("'--namespace=2027,operators,streaming'", chart.Container("uninstall")["args"]![2]);
     }
 

@@ -84,11 +84,7 @@ public abstract class AdmissionApiServer(bool isModern) : IAsyncLifetime
             )
         ).EnsureSuccess();
         Webhook = new WebhookProcess(_folder.Path, Ca);
-        await Webhook.StartAsync(
-            Kubectl,
-            isModern ? await RenderCelWebhookConfigurationAsync() : WebhookAddress.ValidatingConfiguration,
-            None
-        );
+        await Webhook.StartAsync(Kubectl, WebhookAddress.ValidatingConfiguration, None);
     }
 
     public async Task DisposeAsync()
@@ -102,15 +98,6 @@ public abstract class AdmissionApiServer(bool isModern) : IAsyncLifetime
 
         _folder.Dispose();
     }
-
-    /// <summary>
-    /// Returns the webhook configuration for newer servers, which use match conditions to skip the reviews that no rule
-    /// needs.
-    /// </summary>
-    private async Task<string> RenderCelWebhookConfigurationAsync() =>
-        (await Kubectl.GetAsync(None, "kustomize", CelOverlay.Write(_folder)))
-            .Split("\n---\n")
-            .Single(manifest => manifest.Contains("kind: ValidatingWebhookConfiguration\n", StringComparison.Ordinal));
 }
 
 public sealed class OldAdmissionApiServer() : AdmissionApiServer(isModern: false);

@@ -43,9 +43,6 @@ internal sealed class WebhookProcess(string folder, CertificateAuthority ca) : I
         (await kubectl.ApplyAsync(_address.WithLocalAddress(configuration), cancellationToken)).EnsureSuccess();
     }
 
-    /// <inheritdoc cref="WebhookReplica.GetReviewCountAsync"/>
-    public Task<double> GetReviewCountAsync() => _replica!.GetReviewCountAsync();
-
     public async ValueTask DisposeAsync()
     {
         if (_replica is not null)

@@ -20,7 +20,8 @@ public sealed class CliInstallTests(ITestOutputHelper output)
 
     private const string InstalledTypes =
         "namespaces,configmaps,secrets,serviceaccounts,services,roles,rolebindings,clusterroles,clusterrolebindings,"
-        + "statefulsets,deployments,poddisruptionbudgets,validatingwebhookconfigurations,mutatingwebhookconfigurations";
+        + "statefulsets,deployments,poddisruptionbudgets,validatingwebhookconfigurations,mutatingwebhookconfigurations,"
+        + "validatingadmissionpolicies,validatingadmissionpolicybindings";
 
     private static readonly CancellationToken None = CancellationToken.None;
 

@@ -7,7 +7,7 @@ namespace GitOpsKafka.Tests.Integration.Install;
 public sealed partial class InstallationFileTests
 {
     private const string Header = """
-        # Generated from manifests/install and manifests/recommended, without the CRDs. Do not edit.
+        # Generated from manifests/install and manifests/recommended, without the CRDs and policies. Do not edit.
         # To regenerate it, run: UPDATE_GOLDEN=1 ./test.sh integration --filter InstallationFileTests
 
         """;
@@ -28,7 +28,7 @@ public sealed partial class InstallationFileTests
         var run = await ToolRun.RunAsync(dependencies.Kustomize!, ["build", overlay.Path], CancellationToken.None);
         var documents = run.EnsureSuccess()
             .Output.Split("\n---\n")
-            .Where(document => !document.Contains("\nkind: CustomResourceDefinition\n", StringComparison.Ordinal));
+            .Where(document => !SeparatelyEmbedded().IsMatch(document));
         // The CLI changes the settings, so it restarts the pods with its own checksum instead of this hash.
         var expected = Header + SettingsHash().Replace(string.Join("\n---\n", documents), "");
         if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
@@ -36,6 +36,9 @@ public sealed partial class InstallationFileTests
 
         Assert.Equal(expected, await File.ReadAllTextAsync(file));
     }
+
+    [GeneratedRegex(@"\nkind: (CustomResourceDefinition|ValidatingAdmissionPolicy(Binding)?)\n", RegexOptions.ExplicitCapture)]
+    private static partial Regex SeparatelyEmbedded();
 
     [GeneratedRegex("(?<=gitopskafka-settings)-[a-z0-9]{10}")]
     private static partial Regex SettingsHash();

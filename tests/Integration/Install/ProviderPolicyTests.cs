@@ -35,7 +35,10 @@ public sealed class ProviderPolicyTests : IAsyncLifetime
         apiVersion: v1
         kind: Pod
         metadata: {name: fixed, namespace: default}
-        spec: {securityContext: {runAsUser: 1000}, containers: [{name: kafka, image: kafka}]}
+        spec:
+          securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
+          containers:
+            - {name: kafka, image: kafka, securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}}
         """;
 
     private const string Orders = """

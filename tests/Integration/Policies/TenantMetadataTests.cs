@@ -222,7 +222,7 @@ public sealed class TenantMetadataTests
         const string Revert = $"{DryRun}&fieldManager={MetadataKeys.FieldManager}";
         var user = Manifest("KafkaUser", "shop-reader", """{"authentication": {"type": "mtls"}}""");
         Assert.Equal(Admitted, await Tenant.CreateAsync(With(AsApplied(user), "labels", WebhookAddress.BypassLabel)));
-        var policies = Path.Combine(Checkout.Root, "manifests", "cel", "policies.yaml");
+        var policies = Path.Combine(Checkout.Root, "manifests", "install", "policies.yaml");
         (await _platform.Kubectl.ApplyAsync(await File.ReadAllTextAsync(policies), default)).EnsureSuccess();
 
         user["spec"]!["authentication"]!["type"] = "scram-sha-512";

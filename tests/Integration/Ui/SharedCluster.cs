@@ -118,7 +118,9 @@ internal sealed class SharedCluster
                 "labels": { "{{MetadataKeys.Cluster}}": "shared", "{{MetadataKeys.Role}}": "combined" },
                 "ownerReferences": [{ "apiVersion": "apps/v1", "kind": "StatefulSet", "name": "{{brokers.Key.Name}}",
                                       "uid": "{{brokers.Uid}}" }] },
-              "spec": { "nodeName": "hush-node", "containers": [{ "name": "kafka", "image": "kafka" }] } }
+              "spec": { "nodeName": "hush-node", "containers": [{ "name": "kafka", "image": "kafka",
+                "securityContext": {"runAsNonRoot": true, "allowPrivilegeEscalation": false,
+                  "capabilities": {"drop": ["ALL"]}, "seccompProfile": {"type": "RuntimeDefault"} } }] } }
             """,
             """{ "conditions": [{ "type": "Ready", "status": "True" }] }"""
         );

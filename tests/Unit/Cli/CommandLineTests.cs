@@ -161,14 +161,14 @@ public sealed class CommandLineTests : IDisposable
     {
         const string PartitionRule =
             "KT-08  The partition count cannot decrease\n  Kafka cannot remove partitions from a topic.\n"
-            + "  error (checked on update, for KafkaTopic)\n  also enforced without the webhook, by the schema in "
-            + "manifests/cel\n";
+            + "  error (checked on update, for KafkaTopic)\n  also enforced without the webhook, by an admission "
+            + "policy\n";
         const string SuperUserRule =
             "KC-103  Super user names have no User: prefix or semicolon\n"
             + "  GitOpsKafka adds the prefix and joins the names with semicolons, "
             + "so super.users would list the wrong principals.\n"
             + "  error (checked on create and update, for KafkaCluster)\n"
-            + "  also enforced without the webhook, by a policy in manifests/cel\n";
+            + "  also enforced without the webhook, by an admission policy\n";
         Assert.Equal((0, PartitionRule), CodeAndOutput(await _harness.RunAsync("rules", "kt-08")));
         Assert.Equal((0, SuperUserRule), CodeAndOutput(await _harness.RunAsync("rules", "KC-103")));
         Assert.Contains(

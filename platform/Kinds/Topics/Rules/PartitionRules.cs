@@ -34,7 +34,8 @@ internal static class PartitionRules
                 "Kafka cannot remove partitions from a topic.",
                 CheckNoDecrease
             )
-            .InSchema(
+            // Unlike the schema, a policy can exempt a worker that reverts a manual increase.
+            .InPolicy(
                 new CelConstraint(
                     "spec.partitions",
                     $"{IsOmittedOrUnchanged} || self.spec.partitions >= ({CurrentPartitions})",
@@ -42,7 +43,6 @@ internal static class PartitionRules
                     "cannot decrease from %d"
                 )
                 {
-                    Scope = "",
                     Value = CurrentPartitions,
                 }
             ),

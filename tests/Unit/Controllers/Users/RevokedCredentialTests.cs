@@ -135,7 +135,7 @@ public sealed class RevokedCredentialTests
             });
             var outcome = await Users.ApplyAsync(successor);
 
-            var history = Assert.Single(await ListRecordsAsync()).At("spec", "history")!.Value.GetString();
+            var history = Assert.Single(await ListRecordsAsync()).At("history")!.Value.GetString();
             if (consent == Scram)
             {
                 OutcomeAssert.Rejected("CredentialRevoked", outcome);
@@ -362,19 +362,20 @@ public sealed class RevokedCredentialTests
         });
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void History_survives_a_restore_without_the_status_and_an_upgrade(bool isUpgrade) =>
+    [InlineData(null, null)]
+    [InlineData("spec", "history")]
+    [InlineData("status", "state")]
+    public void History_survives_a_restore_without_the_status_and_an_upgrade(string? oldPart, string? oldField) =>
         _fixture.Run(User(Scram, gracePeriod: null), async () =>
         {
             var (leaked, saved) = (await Users.GetPasswordAsync(), await SaveSecretAsync());
             await _fixture.RotateAsync("leak");
             await RestoreRecordAsync(json =>
             {
-                if (!isUpgrade)
+                if (oldPart != "status")
                     json.Remove("status");
-                else if (json["spec"]!.AsObject().Remove("history", out var history))
-                    json["status"]!["state"] = history!.GetValue<string>();
+                if (oldPart is not null && json.Remove("history", out var history))
+                    json[oldPart]![oldField!] = history!.GetValue<string>();
             });
 
             await _fixture.RunLoopsAsync(seconds: 5);

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Schemas;
 
@@ -46,21 +45,6 @@ public sealed class AdmissionPolicyTests
                 .Split('\n')[3]
                 .Trim()
         );
-
-    [Fact]
-    public void Webhook_configuration_has_the_same_match_conditions_as_the_policies()
-    {
-        var conditions = Policies
-            .Split('\n')
-            .Select(line => line.Trim())
-            .Where(line => line.StartsWith("expression: request.operation ", StringComparison.Ordinal))
-            .Distinct()
-            .ToList();
-        var kustomization = File.ReadAllText(Path.Combine(Checkout.Root, "manifests", "cel", "Kustomization"));
-
-        Assert.Equal(2, conditions.Count);
-        Assert.All(conditions, condition => Assert.Contains(condition, kustomization));
-    }
 
     private static string ToYaml(string field, string text) =>
         YamlText.Write(JsonSerializer.SerializeToElement(new Dictionary<string, string> { [field] = text }));

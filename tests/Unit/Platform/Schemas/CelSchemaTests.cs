@@ -26,7 +26,6 @@ public sealed class CelSchemaTests
                 "KC-035",
                 "KT-05",
                 "KT-07",
-                "KT-08",
                 "KU-06",
                 "KU-101",
                 "KU-14",
@@ -68,24 +67,11 @@ public sealed class CelSchemaTests
         );
 
     [Fact]
-    public void Constraint_on_the_root_object_has_a_field_path()
-    {
-        var constraints = Root(KafkaTopic.KindName)["x-kubernetes-validations"]!.AsArray();
-
+    public void Constraint_on_the_root_object_has_a_field_path() =>
         Assert.Equal(
-            [".spec.topicName", ".spec.partitions"],
-            constraints
-                .Select(constraint => constraint!["fieldPath"]!.GetValue<string>())
-                .OrderDescending(StringComparer.Ordinal)
+            ".spec.topicName",
+            (string?)Assert.Single(Root(KafkaTopic.KindName)["x-kubernetes-validations"]!.AsArray())!["fieldPath"]
         );
-        Assert.Contains(constraints, constraint =>
-            constraint!
-                ["messageExpression"]
-                ?.GetValue<string>()
-                .StartsWith("'cannot decrease from %d [KT-08]'.format([has(oldSelf.status)", StringComparison.Ordinal)
-            == true
-        );
-    }
 
     private static JsonObject Root(string kind) => CelSchema.Root(ResourceKinds.Get(kind));
 }

@@ -72,7 +72,7 @@ public sealed class CrdFileTests
         var locations = new (string Folder, string Pattern)[]
         {
             ("manifests/crds", "*.yaml"),
-            ("manifests/cel", "*.yaml"),
+            ("manifests/install", "policies.yaml"),
             ("manifests/chart/files", "*.yaml"),
             ("manifests/chart/files/crds", "*.yaml"),
             ("manifests/chart/files/dashboards", "*.json"),
@@ -88,13 +88,15 @@ public sealed class CrdFileTests
         Assert.Equal(GeneratedFiles.Keys.Order(), files.Order());
     }
 
-    /// <summary>Returns the chart's copies of the CRDs, dashboards and alerts. Helm reads only its own files.</summary>
+    /// <summary>Returns the chart's copies of the generated files, because Helm reads only the chart's folder.</summary>
     private static IEnumerable<(string Path, string Text)> ChartFiles()
     {
         foreach (var (path, text) in CrdFiles.All())
         {
             if (path.StartsWith("manifests/crds/", StringComparison.Ordinal))
                 yield return ($"manifests/chart/files/crds/{Path.GetFileName(path)}", text);
+            else if (path == "manifests/install/policies.yaml")
+                yield return ("manifests/chart/files/policies.yaml", text);
         }
 
         var dashboards = Path.Combine(RepositoryRoot(), "manifests", "monitoring", "dashboards");

@@ -31,7 +31,7 @@ internal static class RecordOracle
             yield return new Failure("records: a result was changed", $"{detail} was {result}");
 
         // A record that is created with a result only copies it from a status, and a user's history is no operation.
-        var isDecided = verbs.Contains("update") && !after.Field("spec", "history").Exists();
+        var isDecided = verbs.Contains("update") && !after.Field("history").Exists();
         if (isDecided && ResultOf(after) is not null && !IsLogged(step, name, after))
             yield return new Failure("records: a result has no event", detail);
     }

@@ -94,8 +94,8 @@
   values: [[{name: scratch, mountPath: /scratch}], [{name: scratch, mountPath: /opt/scratch, readOnly: true}]]
 - fields: "*.sidecars"
   values:
-    - [{name: agent, image: "registry.test/agent:1.0"}]
-    - [{name: agent, image: "registry.test/agent:2.0", ports: [{containerPort: 7000}]}]
+    - [{name: agent, image: "registry.test/agent:1.0", securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}}]
+    - [{name: agent, image: "registry.test/agent:2.0", ports: [{containerPort: 7000}], securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}}]
 - fields: "*.topologySpreadConstraints"
   values:
     - [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway}]
