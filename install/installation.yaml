@@ -1,4 +1,4 @@
-# Generated from manifests/install and manifests/recommended, without the CRDs. Do not edit.
+# Generated from manifests/install and manifests/recommended, without the CRDs and policies. Do not edit.
 # To regenerate it, run: UPDATE_GOLDEN=1 ./test.sh integration --filter InstallationFileTests
 apiVersion: v1
 kind: Namespace

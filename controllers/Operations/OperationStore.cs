@@ -61,7 +61,12 @@ internal sealed class OperationStore(IKubernetesApi kubernetes, IEventPublisher 
         {
             // A cancellation that came too late must not make the worker lose a result that it knows.
             var live = await kubernetes.GetAsync(record.Key, cancellationToken);
-            if (live is null || live.Uid != record.Live.Uid || !IsUnchanged(live, "status") || !IsUnchanged(live, "history"))
+            if (
+                live is null
+                || live.Uid != record.Live.Uid
+                || !IsUnchanged(live, "status")
+                || !IsUnchanged(live, "history")
+            )
                 throw;
             return await ApplyAsync(live);
         }

@@ -3,6 +3,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: gitsources-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -38,6 +40,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: gitsources-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: gitsources-state.gitopskafka.io
   validationActions:
@@ -47,6 +51,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: kafkaclusters-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -106,6 +112,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkaclusters-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkaclusters-state.gitopskafka.io
   validationActions:
@@ -115,6 +123,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: kafkaclusters-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -141,6 +151,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkaclusters-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkaclusters-delete.gitopskafka.io
   validationActions:
@@ -150,6 +162,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: kafkaclusters-transition.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -169,7 +183,7 @@ spec:
   - name: not-restored
     expression: "!(request.operation == 'UPDATE' && has(request.options.fieldManager) && request.options.fieldManager == 'gitopskafka' && object.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('') == oldObject.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('none') && authorizer.group('gitopskafka.io').resource('kafkaclusters').subresource('status').namespace(request.userInfo.username.endsWith(':gitopskafka-worker') ? object.metadata.namespace : '').check('patch').allowed())"
   - name: nothing-to-undo
-    expression: "oldObject.metadata.?annotations[?'gitopskafka.io/applied-spec'].orValue('') == '' || !oldObject.?status.?conditions.orValue([]).exists(condition, condition.type == 'Blocked' && condition.status == 'True')"
+    expression: "oldObject.metadata.?annotations[?'gitopskafka.io/applied-spec'].orValue('') == '' || oldObject.?status.?conditions.orValue([]).exists(condition, condition.type == 'Ready' && condition.status == 'True' && condition.?observedGeneration.orValue(0) == oldObject.metadata.generation) && !oldObject.status.conditions.exists(condition, condition.type == 'Blocked' && condition.status == 'True')"
   validations:
   - expression: "!has(object.spec.controllers) || !has(oldObject.spec.controllers) || object.spec.controllers.replicas == oldObject.spec.controllers.replicas || !has(oldObject.status) || !has(oldObject.status.quorumVersion) || oldObject.status.quorumVersion != 0"
     message: "spec.controllers.replicas: Forbidden: a static quorum cannot be scaled; raise kraft.version to 1 with kafka-features.sh [KC-007]"
@@ -200,6 +214,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkaclusters-transition.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkaclusters-transition.gitopskafka.io
   validationActions:
@@ -209,6 +225,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: kafkatopics-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -235,6 +253,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkatopics-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkatopics-delete.gitopskafka.io
   validationActions:
@@ -244,6 +264,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: kafkatopics-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -275,6 +297,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkatopics-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkatopics-state.gitopskafka.io
   validationActions:
@@ -283,7 +307,50 @@ spec:
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
+  name: kafkatopics-transition.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
+spec:
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - gitopskafka.io
+      apiVersions:
+      - v1alpha1
+      operations:
+      - UPDATE
+      resources:
+      - kafkatopics
+  matchConditions:
+  - name: not-being-deleted
+    expression: request.operation == 'CREATE' || !has(oldObject.metadata.deletionTimestamp)
+  - name: not-with-its-namespace
+    expression: request.operation != 'DELETE' || !(request.userInfo.username in ['system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager'])
+  - name: not-restored
+    expression: "!(request.operation == 'UPDATE' && has(request.options.fieldManager) && request.options.fieldManager == 'gitopskafka' && object.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('') == oldObject.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('none') && authorizer.group('gitopskafka.io').resource('kafkatopics').subresource('status').namespace(request.userInfo.username.endsWith(':gitopskafka-worker') ? object.metadata.namespace : '').check('patch').allowed())"
+  - name: nothing-to-undo
+    expression: "oldObject.metadata.?annotations[?'gitopskafka.io/applied-spec'].orValue('') == '' || oldObject.?status.?conditions.orValue([]).exists(condition, condition.type == 'Ready' && condition.status == 'True' && condition.?observedGeneration.orValue(0) == oldObject.metadata.generation) && !oldObject.status.conditions.exists(condition, condition.type == 'Blocked' && condition.status == 'True')"
+  validations:
+  - expression: "!has(object.spec.partitions) || (has(oldObject.spec.partitions) && object.spec.partitions == oldObject.spec.partitions) || object.spec.partitions >= (has(oldObject.status) && has(oldObject.status.partitions) ? oldObject.status.partitions : (has(oldObject.spec.partitions) ? oldObject.spec.partitions : 0))"
+    messageExpression: "'spec.partitions: Invalid value: cannot decrease from %d [KT-08]'.format([has(oldObject.status) && has(oldObject.status.partitions) ? oldObject.status.partitions : (has(oldObject.spec.partitions) ? oldObject.spec.partitions : 0)])"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: kafkatopics-transition.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
+spec:
+  policyName: kafkatopics-transition.gitopskafka.io
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
   name: kafkausers-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -310,6 +377,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkausers-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkausers-delete.gitopskafka.io
   validationActions:
@@ -319,6 +388,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: kafkausers-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -358,6 +429,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkausers-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkausers-state.gitopskafka.io
   validationActions:
@@ -367,6 +440,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: kafkausers-transition.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -393,6 +468,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkausers-transition.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkausers-transition.gitopskafka.io
   validationActions:
@@ -402,6 +479,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: schemaregistries-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -431,6 +510,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: schemaregistries-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: schemaregistries-state.gitopskafka.io
   validationActions:
@@ -440,6 +521,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: schemaregistries-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -466,6 +549,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: schemaregistries-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: schemaregistries-delete.gitopskafka.io
   validationActions:
@@ -475,6 +560,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: schemaregistries-transition.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -501,6 +588,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: schemaregistries-transition.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: schemaregistries-transition.gitopskafka.io
   validationActions:
@@ -510,6 +599,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: schemas-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -536,6 +627,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: schemas-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: schemas-delete.gitopskafka.io
   validationActions:
@@ -545,6 +638,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: kafkaconnects-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -572,6 +667,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkaconnects-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkaconnects-state.gitopskafka.io
   validationActions:
@@ -581,6 +678,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: kafkaconnects-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -607,6 +706,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkaconnects-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkaconnects-delete.gitopskafka.io
   validationActions:
@@ -616,6 +717,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: kafkaconnectors-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -642,6 +745,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkaconnectors-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkaconnectors-delete.gitopskafka.io
   validationActions:
@@ -651,6 +756,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: kafkaconnectors-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -684,6 +791,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkaconnectors-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkaconnectors-state.gitopskafka.io
   validationActions:
@@ -693,6 +802,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: restproxies-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -722,6 +833,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: restproxies-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: restproxies-state.gitopskafka.io
   validationActions:
@@ -731,6 +844,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: restproxies-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -757,6 +872,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: restproxies-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: restproxies-delete.gitopskafka.io
   validationActions:
@@ -766,6 +883,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: kafkabackups-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -793,6 +912,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkabackups-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkabackups-state.gitopskafka.io
   validationActions:
@@ -802,6 +923,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: kafkabackups-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -828,6 +951,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkabackups-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkabackups-delete.gitopskafka.io
   validationActions:
@@ -837,6 +962,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: kafkarestores-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -864,6 +991,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkarestores-state.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkarestores-state.gitopskafka.io
   validationActions:
@@ -873,6 +1002,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: kafkamirrors-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   matchConstraints:
     resourceRules:
@@ -899,6 +1030,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: kafkamirrors-delete.gitopskafka.io
+  labels:
+    app.kubernetes.io/name: gitopskafka
 spec:
   policyName: kafkamirrors-delete.gitopskafka.io
   validationActions:

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.CrdSchemas;
 
@@ -47,7 +48,7 @@ public static class CrdWriter
             {
                 ["rule"] = "self == oldSelf",
                 ["message"] = OperationKind.ImmutableSpec,
-                ["reason"] = "FieldValueForbidden",
+                ["reason"] = FieldErrorType.Forbidden.Reason(),
             }
         );
         properties["history"] = new JsonObject

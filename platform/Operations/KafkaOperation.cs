@@ -79,7 +79,10 @@ public sealed record KafkaOperation
     /// <summary>What an approval names: the request, with the start of the hash of its parameters.</summary>
     [JsonIgnore]
     public string ApprovalResult =>
-        Approval.OfSetting(Spec.Type, Revision.Hash is { Length: > 6 } hash ? $"{Spec.Request}@{hash[..6]}" : Spec.Request);
+        Approval.OfSetting(
+            Spec.Type,
+            Revision.Hash is { Length: > 6 } hash ? $"{Spec.Request}@{hash[..6]}" : Spec.Request
+        );
 
     /// <summary>Whether the annotation approves this request. A worker checks its end before it stores it.</summary>
     [JsonIgnore]
@@ -110,7 +113,9 @@ public sealed record KafkaOperation
 
     /// <summary>Returns whether the ID is known to be handled with other parameters, so these never run.</summary>
     public bool HasResultOfOtherThan(string hash) =>
-        Status.Phase is OperationPhase.Succeeded or OperationPhase.Skipped && Revision.Hash.Length > 0 && Revision.Hash != hash;
+        Status.Phase is OperationPhase.Succeeded or OperationPhase.Skipped
+        && Revision.Hash.Length > 0
+        && Revision.Hash != hash;
 
     /// <summary>Returns the status with another revision of the request.</summary>
     public KafkaOperationStatus StatusFor(OperationRevision revision) =>

@@ -13,7 +13,9 @@ public sealed record KafkaOperationStatus
     [Description("Increases when the request is edited, returns or may have run. An approval is for one attempt.")]
     public int Attempt { get; init; } = 1;
 
-    [Description("Replaces these fields of the spec after the request was edited, repeated or moved to another resource.")]
+    [Description(
+        "Replaces these fields of the spec after the request was edited, repeated or moved to another resource."
+    )]
     public OperationRevision? Revision { get; init; }
 
     [Description("True if an earlier attempt was interrupted after its start, so the server may have its write.")]

@@ -63,7 +63,8 @@ public static class ResourceOperations
                         updates.Add(new RecordUpdate(record, record.Status) { Result = result });
                 }
                 else if (
-                    Update(record, type, operation, live, observed) is var update && update.Status != record.Status
+                    Update(record, type, operation, live, observed) is var update
+                    && update.Status != record.Status
                 )
                     updates.Add(update);
             }

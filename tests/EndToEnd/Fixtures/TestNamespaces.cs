@@ -37,7 +37,13 @@ internal sealed class TestNamespaces(NodeCluster cluster)
             return;
         await cluster.Kubectl.GetAsync(None, "create", "namespace", name);
         // An existing cluster does not have the default of the local control plane.
-        await cluster.Kubectl.GetAsync(None, "label", "namespace", name, "pod-security.kubernetes.io/enforce=restricted");
+        await cluster.Kubectl.GetAsync(
+            None,
+            "label",
+            "namespace",
+            name,
+            "pod-security.kubernetes.io/enforce=restricted"
+        );
     }
 
     /// <summary>

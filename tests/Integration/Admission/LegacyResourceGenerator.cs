@@ -91,10 +91,7 @@ internal sealed class LegacyResourceGenerator(Random random)
         new()
         {
             Replicas = random.Next(1, 7),
-            Storage = Pick(
-                null,
-                new Storage { Volumes = [new Volume { Id = 0, Size = Quantity.Parse("10Gi") }] }
-            ),
+            Storage = Pick(null, new Storage { Volumes = [new Volume { Id = 0, Size = Quantity.Parse("10Gi") }] }),
             Jvm = new JvmOptions { Heap = Quantity.Parse("8Gi") },
             Resources = new ComputeResources
             {

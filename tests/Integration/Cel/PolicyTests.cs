@@ -221,7 +221,13 @@ public sealed class PolicyTests(ITestOutputHelper output)
             },
         };
         var changed = applied with { Spec = applied.Spec with { InternalTls = true } };
-        var ready = new Condition { Type = "Ready", Status = "True", Reason = "Ready", Message = "ready" };
+        var ready = new Condition
+        {
+            Type = "Ready",
+            Status = "True",
+            Reason = "Ready",
+            Message = "ready",
+        };
         var current = ready with { ObservedGeneration = 1 };
         (string Name, Condition[] Conditions)[] states =
         [
@@ -236,7 +242,11 @@ public sealed class PolicyTests(ITestOutputHelper output)
 
         await Assert.AllAsync(states, async state =>
         {
-            var revert = new RuleInput(changed.Named(state.Name), applied.Named(state.Name), NoRelatedResources.Instance);
+            var revert = new RuleInput(
+                changed.Named(state.Name),
+                applied.Named(state.Name),
+                NoRelatedResources.Instance
+            );
             Assert.Equal(state.Name == "applied", await server.DryRunAsync(revert) is not null);
         });
     }

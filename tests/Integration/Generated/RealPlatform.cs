@@ -14,6 +14,7 @@ using GitOpsKafka.Tests.Integration.Generated.Kubernetes;
 using GitOpsKafka.Tests.Integration.Generated.Services;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Integration.Generated;
 
@@ -216,7 +217,9 @@ internal sealed class RealPlatform : IGeneratedPlatform, IAsyncDisposable
         foreach (var server in _servers.Keys)
         {
             foreach (var (name, json) in await server.ReadObjectsAsync())
-                objects[server.Prefix + name] = JsonElement.Parse(_addresses.ToGenerated(json.ToJsonString()));
+                objects[server.Prefix + name] = ServerObjects.ContentOf(
+                    JsonElement.Parse(_addresses.ToGenerated(json.ToJsonString()))
+                );
         }
 
         return new PlatformSnapshot(objects.ToImmutable());

@@ -37,7 +37,10 @@ public sealed partial class InstallationFileTests
         Assert.Equal(expected, await File.ReadAllTextAsync(file));
     }
 
-    [GeneratedRegex(@"\nkind: (CustomResourceDefinition|ValidatingAdmissionPolicy(Binding)?)\n", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"\nkind: (CustomResourceDefinition|ValidatingAdmissionPolicy(Binding)?)\n",
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex SeparatelyEmbedded();
 
     [GeneratedRegex("(?<=gitopskafka-settings)-[a-z0-9]{10}")]
