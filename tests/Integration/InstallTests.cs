@@ -25,23 +25,20 @@ public sealed class InstallTests(LivePlatform platform, ITestOutputHelper output
                 "Deployment",
                 "Service",
                 "ConfigMap",
+                "ValidatingAdmissionPolicy",
+                "ValidatingAdmissionPolicyBinding",
                 "ValidatingWebhookConfiguration"
             )
         );
 
+    /// <summary>Every other test relies on this default to prove that its pods are restricted.</summary>
     [SkippableFact]
-    [Trait("Category", "Soak")]
-    public Task Cel_overlay_is_accepted() =>
+    public Task Namespace_of_a_test_rejects_a_pod_that_is_not_restricted() =>
         RunOnPlatformAsync(async () =>
         {
-            using var folder = new TempFolder("overlay");
-            await AssertAcceptedAsync(
-                CelOverlay.Write(folder),
-                "CustomResourceDefinition",
-                "ValidatingAdmissionPolicy",
-                "ValidatingAdmissionPolicyBinding",
-                "ValidatingWebhookConfiguration"
-            );
+            var run = await Platform.Kubectl.RunAsync(default, "run", "open", "--image=open", "--dry-run=server");
+
+            Assert.Contains("violates PodSecurity \"restricted:latest\"", run.Error, StringComparison.Ordinal);
         });
 
     private async Task AssertAcceptedAsync(string folder, params string[] kinds)

@@ -80,7 +80,7 @@ public sealed class AdmissionApiServer : IAsyncLifetime
             )
         ).EnsureSuccess();
         Webhook = new WebhookProcess(_folder.Path, Ca);
-        await Webhook.StartAsync(Kubectl, await RenderCelWebhookConfigurationAsync(), None);
+        await Webhook.StartAsync(Kubectl, WebhookAddress.ValidatingConfiguration, None);
     }
 
     public async Task DisposeAsync()
@@ -94,12 +94,6 @@ public sealed class AdmissionApiServer : IAsyncLifetime
 
         _folder.Dispose();
     }
-
-    /// <summary>Returns the webhook configuration whose match conditions skip the reviews that no rule needs.</summary>
-    private async Task<string> RenderCelWebhookConfigurationAsync() =>
-        (await Kubectl.GetAsync(None, "kustomize", CelOverlay.Write(_folder)))
-            .Split("\n---\n")
-            .Single(manifest => manifest.Contains("kind: ValidatingWebhookConfiguration\n", StringComparison.Ordinal));
 }
 
 [CollectionDefinition(Name)]
