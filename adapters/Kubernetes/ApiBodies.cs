@@ -65,7 +65,7 @@ internal static class ApiBodies
 
     /// <summary>Builds the DeleteOptions.</summary>
     /// <param name="orphanDependents">Whether to keep the objects that the deleted object owns.</param>
-    public static byte[] ForDelete(string? uid, bool orphanDependents = false)
+    public static byte[] ForDelete(string? uid, bool orphanDependents = false, long? graceSeconds = null)
     {
         var options = new JsonObject
         {
@@ -75,6 +75,8 @@ internal static class ApiBodies
         };
         if (uid is not null)
             options["preconditions"] = new JsonObject { ["uid"] = uid };
+        if (graceSeconds is not null)
+            options["gracePeriodSeconds"] = graceSeconds;
         return ToUtf8(options);
     }
 

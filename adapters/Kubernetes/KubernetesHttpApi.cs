@@ -125,6 +125,12 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
     /// <remarks>A merge patch overwrites the fields of other managers, so only a forced apply may use one.</remarks>
     public Task<KubeObject> ApplyAsync(KubeObject desired, ApplyOptions options, CancellationToken cancellationToken)
     {
+        if (options.IsResize)
+        {
+            var patch = ApiBodies.ToUtf8(desired.ToNode());
+            return SendPatchAsync(desired.Key, "/resize", ApiRequest.MergePatch, _ => patch, options, cancellationToken);
+        }
+
         if (options.IsMergePatch)
             return new MergePatcher(this).PatchAsync(desired, options, cancellationToken);
         if (desired.Key.Type == ResourceType.Services && desired.ResourceVersion == Preconditions.CreateOnlyVersion)
@@ -144,7 +150,7 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
             : ApplyStatusOnceAsync(desired, options, cancellationToken);
 
     public Task<bool> DeleteAsync(ObjectKey key, string? uid, CancellationToken cancellationToken) =>
-        DeleteAsync(key, ApiBodies.ForDelete(uid), cancellationToken);
+        DeleteAsync(key, ApiBodies.ForDelete(uid, graceSeconds: PodPermit.GraceSecondsOf(key)), cancellationToken);
 
     public Task<bool> DeleteAndOrphanAsync(ObjectKey key, string uid, CancellationToken cancellationToken) =>
         DeleteAsync(key, ApiBodies.ForDelete(uid, orphanDependents: true), cancellationToken);

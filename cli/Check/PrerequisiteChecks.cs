@@ -46,6 +46,13 @@ internal sealed partial class PrerequisiteChecks(LiveInstallation installation, 
     private async Task<CheckResult> CheckVersionAsync(string name, CancellationToken cancellationToken)
     {
         var text = await diagnostics.GetVersionAsync(cancellationToken);
+        // The worker continues the stuck rollouts of the resources, but not those of the installation.
+        if (StuckRolloutVersionPattern().IsMatch(text))
+            return CheckResult.Warning(
+                name,
+                $"Kubernetes {text} does not update the reconciler or the worker while one of its pods is unready",
+                "upgrade to 1.35.4 or later, or delete the unready pod after you change the installation"
+            );
         if (!Version.TryParse(MinorVersionPattern().Match(text).Value, out var version))
             return CheckResult.Warning(
                 name,
@@ -136,6 +143,10 @@ internal sealed partial class PrerequisiteChecks(LiveInstallation installation, 
                 "set allowVolumeExpansion if its driver supports that, or give your Kafka clusters another class"
             );
     }
+
+    /// <summary>See <see cref="Platform.Planning.StuckRollout"/>.</summary>
+    [GeneratedRegex(@"^v?1\.35\.[0-3]\b")]
+    private static partial Regex StuckRolloutVersionPattern();
 
     [GeneratedRegex(@"[0-9]+\.[0-9]+")]
     private static partial Regex MinorVersionPattern();

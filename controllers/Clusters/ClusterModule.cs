@@ -73,6 +73,7 @@ internal static class ClusterModule
             .AddLoop<ThrottleLoop>()
             .AddLoop<ReplacementThrottleLoop>()
             .AddLoop<PodSupervisionLoop>()
+            .AddLoop<StuckRolloutLoop>()
             .AddLoop<RestoredClaimLoop>()
             .AddSingleton<VolumePolicyWriter>()
             .AddLoop<VolumeRetentionLoop>()

@@ -51,6 +51,9 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
 
     public RestartCount Restarts { get; } = new();
 
+    /// <summary>The timestamps at which the run has requested a resize, by the UID of the pod.</summary>
+    public Dictionary<string, long> ResizeStarts { get; } = new(StringComparer.Ordinal);
+
     /// <summary>
     /// The UIDs of the pods whose restart was reported, so that a repeated decision is not reported twice.
     /// </summary>

@@ -41,6 +41,8 @@ internal static class ClusterSteps
             .AddStep<BootstrapRestartStep>()
             // The levels with which a pod has started cannot be derived after the resource has been updated.
             .AddStep<LogLevelMarkStep>()
+            // Nor can the pods that need only another CPU be derived after the StatefulSet has been updated.
+            .AddStep<ResizeMarkStep>()
             // Every later step works toward the written objects. A write restarts no pod.
             .AddStep<ApplyObjectsStep>()
             // The nodes of a failed migration may never become ready, so its rollback waits for no later step.
@@ -48,6 +50,8 @@ internal static class ClusterSteps
             // Both help in an incident, so they do not wait for the steps that need healthy nodes.
             .AddStep<LogLevelStep>()
             .AddStep<QuotaStep>()
+            // More CPU helps the slow steps, and several of them wait until all pods have the newest revision.
+            .AddStep<ResizeStep>()
             // A new controller must be running before it can vote, and restarts rely on the final quorum.
             .AddStep<QuorumMembershipStep>()
             // The controllers of a reverted split may never become ready.

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;

@@ -72,10 +72,7 @@ internal sealed class PodProblemLoop(IKubernetesApi kubernetes, TimeProvider tim
         return Task.CompletedTask;
     }
 
-    public override ResourceKey? OwnerOf(KubeObject live) =>
-        OwnerReference.AllOf(live).FirstOrDefault(owner => owner.IsResource) is { } resource
-            ? ResourceKey.TryOf(resource.Kind, live.Key.Namespace, resource.Name)
-            : null;
+    public override ResourceKey? OwnerOf(KubeObject live) => StatefulSetMembers.ResourceOf(live);
 
     /// <summary>Returns the desired pods in the order of their ordinals, with null for each missing pod.</summary>
     private static IEnumerable<KubeObject?> PodsOf(KubeObject statefulSet, ObservedState observed) =>

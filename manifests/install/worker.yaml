@@ -63,6 +63,10 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [create, patch, delete]
+  # The worker changes the CPU of a running node.
+  - apiGroups: [""]
+    resources: [pods/resize]
+    verbs: [patch]
   # The worker reads the rack label and the external address of the node that each broker runs on. Self-healing
   # lists nodes to find the machine of a local volume.
   - apiGroups: [""]

@@ -10,6 +10,15 @@ namespace GitOpsKafka.Platform.Planning;
 /// </summary>
 public static class StatefulSetMembers
 {
+    /// <summary>The label with the revision of the template that a pod has.</summary>
+    public const string RevisionLabel = "controller-revision-hash";
+
+    /// <summary>Returns the resource that owns a StatefulSet, or null if there is none.</summary>
+    public static ResourceKey? ResourceOf(KubeObject statefulSet) =>
+        OwnerReference.AllOf(statefulSet).FirstOrDefault(owner => owner.IsResource) is { } resource
+            ? ResourceKey.TryOf(resource.Kind, statefulSet.Key.Namespace, resource.Name)
+            : null;
+
     /// <summary>Returns the desired pods in the order of their ordinals, including the detached pods.</summary>
     public static IEnumerable<ObjectKey> PodsOf(KubeObject statefulSet) =>
         Enumerable

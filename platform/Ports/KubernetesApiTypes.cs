@@ -32,6 +32,9 @@ public sealed record ApplyOptions(string FieldManager, bool Force = true, bool D
     /// <summary>A merge patch of the worker or the webhook.</summary>
     public static ApplyOptions WorkerPatch { get; } = new(MetadataKeys.WorkerManager) { IsMergePatch = true };
 
+    /// <summary>A merge patch of the worker for the subresource <c>resize</c> of a pod.</summary>
+    public static ApplyOptions Resize { get; } = WorkerPatch with { IsResize = true };
+
     /// <summary>A merge patch that the CLI sends for a user.</summary>
     public static ApplyOptions CliPatch { get; } = new(MetadataKeys.CliManager) { IsMergePatch = true };
 
@@ -41,6 +44,8 @@ public sealed record ApplyOptions(string FieldManager, bool Force = true, bool D
     /// decision 0094.
     /// </summary>
     public bool IsMergePatch { get; private init; }
+
+    public bool IsResize { get; private init; }
 
     /// <summary>
     /// The last known state of a GitOpsKafka resource, which may be outdated. If the apply removes a field from it,

@@ -48,7 +48,8 @@ public sealed record PodTemplate
     [Range(1, 86_400)]
     [Description(
         "Time in seconds that a pod has to shut down, from 1 to 86400. "
-            + "Defaults to 600 for Kafka and ZooKeeper, at least 60 for Kafka Connect, and 30 for Karapace."
+            + "Defaults to 60 for Kafka and ZooKeeper (600 in a restart by the worker), at least 60 for Kafka Connect, "
+            + "and 30 for Karapace."
     )]
     public int? TerminationGracePeriodSeconds { get; init; }
 

@@ -18,6 +18,9 @@ internal sealed class WriteVerbs(
     TimeProvider clock
 )
 {
+    /// <summary>Returns why admission denies the resize of a pod, as a quota would, or null to allow it.</summary>
+    public Func<KubeObject, string?> FindResizeDenial { get; set; } = static _ => null;
+
     public KubeObject Create(KubeObject desired, SimulatedUser user, string manager, bool isDryRun = false)
     {
         var json = desired.ToNode();
@@ -98,7 +101,9 @@ internal sealed class WriteVerbs(
         var key = desired.Key;
         if (key.Namespace.Length == 0 && !KindTraits.IsClusterScoped(key.Type))
             throw ApiErrors.BadRequest("an empty namespace may not be set during creation");
-        var request = new WriteRequest(options.FieldManager, "", user, options.DryRun);
+        var request = new WriteRequest(options.FieldManager, options.IsResize ? "resize" : "", user, options.DryRun);
+        if (options.IsResize && FindResizeDenial(desired) is { } denial)
+            throw new KubernetesApiException(HttpStatusCode.Forbidden, "Forbidden", denial);
         if (options.IsMergePatch)
             return Merge(desired, request);
         var traits = KindTraits.Of(key.Type);

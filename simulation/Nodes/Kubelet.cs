@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
@@ -10,6 +11,8 @@ namespace GitOpsKafka.Simulation.Nodes;
 /// <summary>Starts pods and terminates deleted pods, each after a simulated delay. Thread-safe.</summary>
 internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeTiming timing, Random random)
 {
+    private const string ResizePending = "PodResizePending";
+
     private static readonly string[] ConditionTypes = ["PodScheduled", "Initialized", "ContainersReady", "Ready"];
 
     private readonly Lock _lock = new();
@@ -34,6 +37,9 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
     /// <summary>Returns the scheduler's message for a PVC that no machine can use, and otherwise null.</summary>
     public Func<KubeObject, string?> FindVolumeProblem { get; set; } = static _ => null;
 
+    /// <summary>Returns <c>Infeasible</c> or <c>Deferred</c> for a pod whose new resources do not fit, or null.</summary>
+    public Func<KubeObject, string?> FindResizeObstacle { get; set; } = static _ => null;
+
     /// <summary>The time at which the next pod starts or terminates; null if none is pending.</summary>
     public DateTimeOffset? NextDue
     {
@@ -56,6 +62,8 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
                 Schedule(pod);
             else if (!Pods.IsReady(pod) && IsDue(pod.Uid, timing.Start))
                 Start(pod);
+            else if (pod.FindCondition(ResizePending) is not null || !HasRequestedResources(pod))
+                Resize(pod);
         }
     }
 
@@ -159,6 +167,48 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
         ReportStatus(pod, isReady: canStart, restarts: 0, isCrashLooping: !canStart);
         if (!canStart)
             SetTimer(pod.Uid, timing.Start);
+    }
+
+    /// <summary>A container whose status has no resources counts as up to date.</summary>
+    private static bool HasRequestedResources(KubeObject pod) =>
+        pod.At("spec", "containers")
+            .Items()
+            .Zip(pod.Status.Containers)
+            .All(pair =>
+                pair.Second.At("resources") is not { } actual
+                || JsonElement.DeepEquals(actual, pair.First.At("resources")!.Value)
+            );
+
+    private void Resize(KubeObject pod)
+    {
+        var obstacle = HasRequestedResources(pod) ? null : FindResizeObstacle(pod);
+        if (obstacle is not null && obstacle == pod.FindCondition(ResizePending)?.Reason)
+            return;
+        ConcurrentDeletion.Ignore(() =>
+            api.Verbs.Update(pod.Key, new WriteRequest("kubelet", "status", SimulatedUser.Controllers), json =>
+            {
+                var status = json.GetOrAddObject("status");
+                var conditions = status["conditions"]!.AsArray();
+                conditions.RemoveAll(condition => (string?)condition!["type"] == ResizePending);
+                if (obstacle is not null)
+                {
+                    conditions.Add(
+                        new JsonObject
+                        {
+                            ["type"] = ResizePending,
+                            ["status"] = "True",
+                            ["reason"] = obstacle,
+                            ["message"] = "Node didn't have enough capacity",
+                        }
+                    );
+                    return;
+                }
+
+                var containers = json.GetOrAddObject("spec").ObjectsIn("containers");
+                foreach (var (container, actual) in containers.Zip(status.ObjectsIn("containerStatuses")))
+                    actual["resources"] = container["resources"]?.DeepClone();
+            })
+        );
     }
 
     private void Stop(KubeObject pod)
@@ -291,6 +341,7 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
                         {
                             ["name"] = container.Text("name"),
                             ["image"] = container.Text("image"),
+                            ["resources"] = container["resources"]?.DeepClone(),
                             ["ready"] = isReady,
                             ["started"] = isReady,
                             ["restartCount"] = (previous?.Number("restartCount") ?? 0) + restarts,

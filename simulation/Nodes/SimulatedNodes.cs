@@ -12,7 +12,6 @@ public sealed class SimulatedNodes
 {
     private readonly SimulatedKubernetes _api;
     private readonly TimeProvider _clock;
-    private readonly StatefulSetController _controller;
     private readonly VolumeController _volumes;
 
     /// <param name="random">The source of jitter.</param>
@@ -20,12 +19,14 @@ public sealed class SimulatedNodes
     {
         (_api, _clock) = (api, clock);
         Kubelet = new Kubelet(api, clock, timing ?? NodeTiming.Default, random);
-        _controller = new StatefulSetController(api);
+        StatefulSets = new StatefulSetController(api);
         _volumes = new VolumeController(api, Kubelet, clock, timing ?? NodeTiming.Default);
         _volumes.CreateDefaultStorageClass();
     }
 
     internal Kubelet Kubelet { get; }
+
+    internal StatefulSetController StatefulSets { get; }
 
     /// <summary>
     /// Selects the pods that run but are not Ready because they are still recovering their logs. By default, none are.
@@ -53,7 +54,7 @@ public sealed class SimulatedNodes
             while (true)
             {
                 Kubelet.Reconcile();
-                _controller.Reconcile();
+                StatefulSets.Reconcile();
                 _volumes.Reconcile();
                 timer.Change(TimeUntilNextDue(), Timeout.InfiniteTimeSpan);
                 await wake.WaitAsync(cancellationToken);

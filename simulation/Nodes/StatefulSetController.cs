@@ -21,6 +21,9 @@ internal sealed class StatefulSetController(SimulatedKubernetes api)
 
     private readonly Dictionary<(string Uid, long Generation), string> _revisions = [];
 
+    /// <summary>Whether any unready pod stops a rolling update, as in Kubernetes 1.35.0 to 1.35.3.</summary>
+    public bool WaitsForUnreadyPods { get; set; }
+
     public void Reconcile()
     {
         foreach (
@@ -101,6 +104,8 @@ internal sealed class StatefulSetController(SimulatedKubernetes api)
     private void RollingUpdate(KubeObject statefulSet, string revision)
     {
         if (statefulSet.At("spec", "updateStrategy", "type")?.GetString() != "RollingUpdate")
+            return;
+        if (WaitsForUnreadyPods && !PodsOf(statefulSet).Values.All(Pods.IsReady))
             return;
         var partition = statefulSet.At("spec", "updateStrategy", "rollingUpdate", "partition")?.GetInt32() ?? 0;
         var replicas = Replicas(statefulSet);

@@ -189,7 +189,7 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
 
     /// <summary>
     /// Kills the worker, then pushes one commit that expands the volumes and removes a listener, which restarts the
-    /// broker.
+    /// broker. It also raises the CPU, which resizes the controller.
     /// </summary>
     private async Task AssertRestartedWorkerAppliesCommitAsync()
     {
@@ -199,7 +199,7 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
             platform,
             $"KafkaCluster/{Namespace}/trial",
             "trial.yaml",
-            TrialManifests.All("2Gi", "")
+            TrialManifests.All("2Gi", "").Replace("    resources: {requests: {cpu: 50m", "    resources: {requests: {cpu: 60m")
         );
         await platform.Cluster.KillPodAsync(WorkerPod, None);
         await commit.PushAsync();

@@ -75,7 +75,7 @@ public sealed class LostMachineTests(RealPlatform platform, ITestOutputHelper ou
         var manifests = ExpressManifests.All(Version, controllers: 3, brokers: 4).Split("  brokers:");
         var brokersAndTopic = manifests[1]
             .Replace("size: 1Gi", "size: 2Gi", StringComparison.Ordinal)
-            .Replace("cpu: 50m", "cpu: 60m", StringComparison.Ordinal)
+            .Replace("memory: 384Mi", "memory: 400Mi", StringComparison.Ordinal)
             .Replace("partitions: 3", "partitions: 4", StringComparison.Ordinal);
         await platform.PushAsync("express.yaml", $"{manifests[0]}  brokers:{brokersAndTopic}");
 

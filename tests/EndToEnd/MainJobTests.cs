@@ -68,6 +68,8 @@ public sealed class MainJobTests(ITestOutputHelper output)
 
             await PushAsync(cluster, "a pool", "  brokers:", Pool);
             Assert.Equal([0, 1, 2, 100], BrokersWithReplicas(client));
+            await PushAsync(cluster, "more CPU", "cpu: 50m", "cpu: 60m");
+            Assert.All(await pods.GetCpuRequestsAsync(), cpu => Assert.Equal("60m", cpu));
             Assert.Empty(await pods.ListRecreatedAsync(first));
 
             await PushAsync(

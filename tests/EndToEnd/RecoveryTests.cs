@@ -219,7 +219,7 @@ public sealed class RecoveryTests(RealPlatform platform, ITestOutputHelper outpu
         var password = (await ReadSecretAsync("teller"))["password"];
         await WaitForCheckpointAsync();
         var incident = DateTimeOffset.UtcNow;
-        await KubectlAsync("delete", "namespace", Namespace, "--timeout=240s");
+        await KubectlAsync("delete", "namespace", Namespace, "--timeout=150s");
         LogStep("namespace and volumes deleted");
         await AssertLossIsReportedAsync();
 

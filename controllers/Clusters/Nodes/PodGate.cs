@@ -40,8 +40,12 @@ internal sealed class PodGate(
     ) =>
         cluster.IsTerminating
         || PodSupervision.Of(cluster, observed).SelectMany(work => work.Surplus).Any(surplus => surplus.Uid == pod.Uid)
-            ? SendAsync(api, pod.Key, pod.Uid, cancellationToken)
+            ? SendAsync(api, pod.Key, pod.Uid, graceSeconds: null, cancellationToken)
             : throw new DeletionDeniedException($"{pod.Key}", $"it is a node of {cluster.Key}");
+
+    /// <summary>Deletes the pod of a <see cref="StuckRollout"/>, which is never a node and serves no client.</summary>
+    public static Task RemoveStatelessAsync(IKubernetesApi api, KubeObject pod, CancellationToken cancellationToken) =>
+        SendAsync(api, pod.Key, pod.Uid, graceSeconds: null, cancellationToken);
 
     /// <returns>Null if all pods were deleted; otherwise a phrase that follows "waiting for".</returns>
     public async Task<string?> DeleteAsync(ClusterRun run, PodDeletion deletion, CancellationToken cancellationToken)
@@ -79,7 +83,7 @@ internal sealed class PodGate(
             if (decidedAt is { } start && time.GetElapsedTime(start) >= MaxDecisionAge)
                 return NewCheck;
             var key = new ObjectKey(ResourceType.Pods, run.Desired.Key.Namespace, pod.Name);
-            await SendAsync(kubernetes, key, pod.Uid, cancellationToken);
+            await SendAsync(kubernetes, key, pod.Uid, pod.RestartGraceSeconds, cancellationToken);
             deletion.OnDeleted?.Invoke(pod);
         }
 
@@ -121,10 +125,11 @@ internal sealed class PodGate(
         IKubernetesApi api,
         ObjectKey pod,
         string uid,
+        long? graceSeconds,
         CancellationToken cancellationToken
     )
     {
-        using var permit = new PodPermit(pod);
+        using var permit = new PodPermit(pod, graceSeconds);
         await api.DeleteAsync(pod, uid, cancellationToken);
     }
 }

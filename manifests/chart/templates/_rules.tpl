@@ -106,6 +106,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [create, patch, delete]}
 - {apiGroups: [""], resources: [secrets], verbs: [get, create, patch, delete]}
 - {apiGroups: [""], resources: [pods], verbs: [create, patch, delete]}
+- {apiGroups: [""], resources: [pods/resize], verbs: [patch]}
 - {apiGroups: [""], resources: [events], verbs: [list, create]}
 {{- end }}
 

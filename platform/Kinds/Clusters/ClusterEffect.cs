@@ -338,6 +338,24 @@ public abstract record ClusterEffect : Effect
             );
     }
 
+    /// <summary>Gives running nodes the same CPU without a restart.</summary>
+    /// <param name="Pods">At least one.</param>
+    public sealed record ResizeNodes(ImmutableArray<PodResize> Pods) : ClusterEffect, IPausableEffect
+    {
+        public override string Describe() =>
+            $"resize {string.Join(", ", Pods.Select(pod => pod.Pod.Key.Name))} to {Pods[0].Cpu} without a restart, "
+            + "if Kubernetes can do so in place";
+
+        public override RiskClass Risk => RiskClass.Safe;
+
+        public bool IsPausedBy(KubeObject? live) =>
+            Pods.All(pod =>
+                !pod.IsApplied
+                && EffectGate.Decide(EffectClass.Reversible, GateFacts.None.WithRestartPauses(live), pod.Pod.Key.Name)
+                    is not null
+            );
+    }
+
     /// <summary>Changes the configuration of running brokers without a restart.</summary>
     public sealed record Reconfigure(ImmutableArray<SettingChange> Changes) : ClusterEffect, IServerConfigEffect
     {

@@ -46,6 +46,9 @@ public sealed record PodView(
     /// <inheritdoc cref="PrincipalIsolation.Parse"/>
     internal IsolationPhase? Isolation { get; private init; }
 
+    /// <summary>The time to shut down in a restart by the worker; null if a user has set the pod's own time.</summary>
+    public long? RestartGraceSeconds { get; private init; }
+
     /// <summary>The image of the Kafka container.</summary>
     public string? Image { get; init; }
 
@@ -224,12 +227,16 @@ public sealed record PodView(
             ),
             pod.IsConditionTrue("Ready"),
             pod.IsTerminating,
-            pod.Label("controller-revision-hash") ?? "",
+            pod.Label(StatefulSetMembers.RevisionLabel) ?? "",
             pod.Annotation(NodeAnnotations.Version),
             pod.Annotation(NodeAnnotations.ConfigHash)
         )
         {
             Image = KafkaContainerOf(pod).Text("image"),
+            RestartGraceSeconds =
+                pod.At("spec", "terminationGracePeriodSeconds")?.GetInt64() == PodRenderer.TerminationGraceSeconds
+                    ? PodRenderer.RestartGraceSeconds
+                    : null,
             IdOffset = IdOffsetOf(pod),
             Isolation = PrincipalIsolation.Parse(pod.Annotation(NodeAnnotations.Isolation)),
             HasCrashed = KafkaPodState.LastTerminationOf(pod) is not null,

@@ -50,6 +50,7 @@ internal sealed record KindTraits(ResourceType Type, FieldRules Fields)
             {
                 HasStatus = true,
                 SetDefaults = static (json, _) => PodDefaults.SetPodDefaults(json),
+                Validate = PodRules.Validate,
             },
             ("", "PersistentVolumeClaim") => traits with
             {

@@ -15,6 +15,12 @@ internal static class PodDefaults
     public static void SetPodDefaults(JsonObject json)
     {
         SetSpecDefaults(json.GetOrAddObject("spec"));
+        foreach (var container in PodRules.ContainersOf(json))
+        {
+            foreach (var (name, limit) in container["resources"]?["limits"] as JsonObject ?? [])
+                container.GetOrAddObject("resources").GetOrAddObject("requests")[name] ??= limit?.DeepClone();
+        }
+
         json.GetOrAddObject("spec").SetDefault("enableServiceLinks", true);
         json.SetDefault("status", new JsonObject { ["phase"] = "Pending", ["qosClass"] = "Burstable" });
     }

@@ -47,6 +47,12 @@ internal sealed class NamespacePods(IKubernetes kubernetes, Kubectl kubectl, str
             ),
         ];
 
+    /// <summary>Returns the CPU request that the runtime has applied to the first container of each pod.</summary>
+    public async Task<IEnumerable<string?>> GetCpuRequestsAsync() =>
+        (await kubernetes.CoreV1.ListNamespacedPodAsync(@namespace)).Items.Select(pod =>
+            pod.Status.ContainerStatuses?[0].Resources?.Requests?["cpu"].ToString()
+        );
+
     /// <summary>Returns how often the containers of a pod have restarted.</summary>
     public async Task<int> GetRestartCountAsync(string pod) =>
         (await kubernetes.CoreV1.ReadNamespacedPodAsync(pod, @namespace)).Status.ContainerStatuses.Sum(status =>

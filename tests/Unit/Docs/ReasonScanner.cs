@@ -95,6 +95,8 @@ internal static partial class ReasonScanner
         "PersistentVolume",
         "PersistentVolumeClaim",
         "PodDisruptionBudget",
+        "PodResizeInProgress",
+        "PodResizePending",
         "PodScheduled",
         "PreferNoSchedule",
         "QuorumHealthy",

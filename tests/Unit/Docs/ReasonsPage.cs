@@ -933,6 +933,12 @@ internal static class ReasonsPage
             "None.",
         ],
         ["PromoteAuthority", "The new CA now issues certificates.", "None."],
+        [
+            "ResizeFailed",
+            "Kubernetes did not change the CPU of a node in place, so the worker restarts that node.",
+            "If no machine or quota has room for the CPU, revert the commit. "
+                + "See [Change the CPU](../guides/clusters.md#change-the-cpu).",
+        ],
         ["PublishTrust", "The worker published the trusted CA certificates.", "None."],
         [
             "SettingsTold",

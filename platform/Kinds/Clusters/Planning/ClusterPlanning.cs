@@ -32,6 +32,7 @@ internal static class ClusterPlanning
         var children = objects.Outdated;
         var settings = SettingPlanning.Plan(cluster, uid, observed);
         var restarts = NodeRestarts.Plan(cluster, uid, children, observed);
+        var resizes = NodeResizes.Plan(cluster, children, restarts, observed);
         var voters = VoterChange.Plan(cluster, difference.Live);
         var split = NodeSplit.Plan(cluster);
         var replication = InternalTopics.Plan(cluster, difference.Live);
@@ -44,6 +45,7 @@ internal static class ClusterPlanning
             && objects.AreUpToDate
             && settings is null
             && restarts is null
+            && resizes.IsEmpty
             && scale.Effects.IsEmpty
             && voters is null
             && split is null
@@ -74,6 +76,7 @@ internal static class ClusterPlanning
                 .. children.Where(child => child.RequiresReplacement).Select(child => child.ToEffect()),
                 .. deletions[false],
                 .. runtime.Effects,
+                .. resizes,
                 .. settings is null ? Array.Empty<Effect>() : [settings],
                 .. MoveEffects(difference, cluster, scale, observed),
                 .. new Effect?[] { voters, replication, restarts, split }.OfType<Effect>(),

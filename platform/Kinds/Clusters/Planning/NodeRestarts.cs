@@ -35,6 +35,7 @@ internal static class NodeRestarts
                 continue;
             var fields = ChangedTemplateFields(children, key);
             var hasAdditions = children.Any(child => child.Desired.Key == key && child.Additions.Any(IsInPodTemplate));
+            var resizes = NodeResizes.Find(role, children, observed).ToLookup(resize => resize.HasFailed, resize => resize.Pod.Key.Name);
             // A ready node that is being removed needs no new configuration. An unready one may need it in order to be
             // drained.
             ImmutableArray<string> ReasonsOf(PodView pod) =>
@@ -46,20 +47,24 @@ internal static class NodeRestarts
                     [
                         .. pod.FindRestartReasons(cluster, live, planned),
                         .. FindTopologyReasons(pod, role, observed),
+                        .. resizes[true].Where(pod.Name.Equals).Select(_ => "a CPU that it cannot get in place"),
                         .. role.IsBroker
                             ? settingsNeedingRestart[role.IdOffset + pod.Ordinal].Select(name => $"spec.config[{name}]")
                             : [],
                     ];
+            bool NeedsNewTemplate(PodView pod) =>
+                !resizes[false].Contains(pod.Name) && (fields.Length > 0 || IsOutdated(pod, live, hasAdditions));
             var outdated = PodView
                 .Of(live, observed)
                 .Where(pod =>
                     (role.DesiredOrdinals.Contains(pod.Ordinal) || pod is { IsReady: false, IsTerminating: false })
-                    && (fields.Length > 0 || !ReasonsOf(pod).IsEmpty || IsOutdated(pod, live, hasAdditions))
+                    && (!ReasonsOf(pod).IsEmpty || NeedsNewTemplate(pod))
                 )
                 .ToList();
             pods.AddRange(outdated.OrderBy(pod => pod.IsReady).ThenBy(pod => pod.Ordinal));
             reasonsByPod.AddRange(outdated.Select(pod => KeyValuePair.Create(pod.Name, ReasonsOf(pod))));
-            allReasons.UnionWith(fields);
+            if (outdated.Exists(NeedsNewTemplate))
+                allReasons.UnionWith(fields);
         }
 
         allReasons.UnionWith(reasonsByPod.Values.SelectMany(reasons => reasons));
@@ -144,7 +149,7 @@ internal static class NodeRestarts
                 .Distinct(StringComparer.Ordinal),
         ];
 
-    private static bool IsInPodTemplate(FieldDelta delta) =>
+    internal static bool IsInPodTemplate(FieldDelta delta) =>
         delta.Path.StartsWith("spec.template.", StringComparison.Ordinal);
 
     private static string DescribeReason(FieldDelta delta) =>

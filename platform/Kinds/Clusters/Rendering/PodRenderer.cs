@@ -12,11 +12,18 @@ internal static class PodRenderer
     public const string FormatArguments = "FORMAT_ARGUMENTS";
 
     /// <summary>
+    /// The deletion of a namespace stops brokers and controllers together, so the brokers wait in vain for a controlled
+    /// shutdown. Kubernetes also checks such a namespace again only after half of the longest grace period in it. See
+    /// decision 0008.
+    /// </summary>
+    public const long TerminationGraceSeconds = 60;
+
+    /// <summary>
     /// Kafka waits up to 5 minutes for its leaders to move away, and then flushes all logs. A node that is killed
     /// before it finishes checks every log at its next start, which takes longer than this grace period. A node that
     /// finishes earlier exits immediately. Source: Kafka's BrokerServer.shutdown (SHUTDOWN_TIMEOUT).
     /// </summary>
-    private const long TerminationGraceSeconds = 600;
+    public const long RestartGraceSeconds = 600;
 
     public static V1PodSpec Spec(NodeRoleView role) =>
         new()

@@ -78,7 +78,7 @@ internal static class StatefulSetPods
     {
         var key = DetachedPods.PodKey(statefulSet, ordinal);
         var labels = ToNode(statefulSet.At("spec", "template", "metadata", "labels"));
-        labels["controller-revision-hash"] = statefulSet.IsStatusCurrent
+        labels[StatefulSetMembers.RevisionLabel] = statefulSet.IsStatusCurrent
             ? statefulSet.Status.UpdateRevision
             : SubstituteRevisionOf(statefulSet);
         labels["statefulset.kubernetes.io/pod-name"] = key.Name;

@@ -36,6 +36,17 @@ internal sealed class AuthorizedKubernetes(IKubernetesApi api, string process, H
         return base.GetAsync(key, cancellationToken);
     }
 
+    public override Task<KubeObject> ApplyAsync(
+        KubeObject desired,
+        ApplyOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        if (options.IsResize)
+            Check("patch", desired.Key.Type, "/resize");
+        return base.ApplyAsync(desired, options, cancellationToken);
+    }
+
     public override Task CreateAsync(KubeObject desired, CancellationToken cancellationToken)
     {
         Check("create", desired.Key.Type);

@@ -1,4 +1,5 @@
 using System.Net;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Time.Testing;
@@ -215,6 +216,18 @@ public sealed class KubernetesHttpApiTests
             ],
             server.Requests.Take(2).Select(request => request.Body)
         );
+    }
+
+    [Fact]
+    public async Task Delete_sends_the_grace_period_of_its_permit()
+    {
+        await using var server = await ApiServerFake.StartAsync((200, """{"kind":"Status","status":"Success"}"""));
+        using var api = server.Connect();
+        using var permit = new PodPermit(Key("orders"), graceSeconds: 600);
+
+        await api.DeleteAsync(Key("orders"), "uid-orders", default);
+
+        Assert.Contains("\"gracePeriodSeconds\":600", server.Requests.First().Body, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -56,6 +56,18 @@ public sealed class CheckCommandTests : InstallTestBase
         await AssertProblemsAsync(problem);
     }
 
+    [Theory]
+    [InlineData("v1.35.0", "kubernetes=warning installation=failed")]
+    [InlineData("v1.35.3-eks-5c8a1b2", "kubernetes=warning installation=failed")]
+    [InlineData("v1.35.4", "installation=failed")]
+    [InlineData("v1.35.12", "installation=failed")]
+    public async Task Release_that_leaves_a_broken_pod_in_place_gets_a_warning(string version, string problems)
+    {
+        Cluster.Version = version;
+
+        await AssertProblemsAsync(problems);
+    }
+
     [Fact]
     public async Task Missing_permissions_and_storage_class_fail_only_before_an_installation()
     {

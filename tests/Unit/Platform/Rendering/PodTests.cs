@@ -75,10 +75,10 @@ public sealed class PodTests
         Assert.Equal("9091", probe.TcpSocket.Port.Value);
     }
 
-    /// <summary>Kafka waits up to 5 minutes for its leaders to move to other brokers, then closes its logs.</summary>
+    /// <summary>The deletion of a namespace can take the grace period and half of it again.</summary>
     [Fact]
-    public void Grace_period_exceeds_the_controlled_shutdown_timeout() =>
-        Assert.InRange(Pod(Clusters.Orders()).TerminationGracePeriodSeconds!.Value, 301, int.MaxValue);
+    public void Grace_period_lets_a_namespace_end_within_two_minutes() =>
+        Assert.InRange(Pod(Clusters.Orders()).TerminationGracePeriodSeconds!.Value, 30, 60);
 
     [Fact]
     public void Spread_across_racks_is_preferred_but_not_required()

@@ -126,6 +126,9 @@ internal static class EffectResults
                 .Pods.Where(pod => !WasReplaced(step, $"kubernetes/Pod/{key.Namespace}/{pod}"))
                 .Select(pod => $"{pod} did not restart")
                 .FirstOrDefault(),
+            ClusterEffect.ResizeNodes resize => resize
+                .Pods.Select(pod => FindUnwritten(step, ObjectName.Of(pod.Pod.Key)))
+                .FirstOrDefault(found => found is not null),
             ClusterEffect.ScaleNodes { Role: "brokers" } scale => Compare(
                 "the number of brokers",
                 scale.To,

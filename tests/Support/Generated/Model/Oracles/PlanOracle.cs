@@ -106,6 +106,8 @@ internal static class PlanOracle
             SetClientQuota => write.Verb == "update" && write.Detail.EndsWith("/quotas", StringComparison.Ordinal),
             SetLogLevels set => (name.Sort, write.Verb) is ("Pod", "update")
                 && set.Pods.Any(pod => pod.Pod.Key.Name == name.Name),
+            ClusterEffect.ResizeNodes resize => write.Verb == "update"
+                && resize.Pods.Any(pod => ObjectName.Of(pod.Pod.Key) == write.Target),
             ClusterEffect.RestartNodes restart => name.Sort == "Pod" && restart.Pods.Contains(name.Name),
             ClusterEffect.ConvertSecurity or ClusterEffect.SplitNodes => name.Sort == "Pod"
                 ? effect.ListRestartedPods().Contains(name.Name)

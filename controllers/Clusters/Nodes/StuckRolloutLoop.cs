@@ -1,0 +1,38 @@
+using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Clusters.Nodes;
+
+/// <summary>
+/// Deletes the pod of a <see cref="StuckRollout"/> in place of the StatefulSet controller. Like that controller, it
+/// depends on no change or suspension, because the template that it rolls out is already written.
+/// </summary>
+internal sealed class StuckRolloutLoop(IKubernetesApi kubernetes) : ControlLoop
+{
+    public override LoopSettings Settings { get; } =
+        new("continue the rollout of", ResourceType.StatefulSets) { Interval = TimeSpan.FromSeconds(30) };
+
+    public override bool Selects(KubeObject live, ObservedState observed) =>
+        !live.IsTerminating && StuckRollout.IsRolling(live);
+
+    public override ResourceKey? OwnerOf(KubeObject live) => StatefulSetMembers.ResourceOf(live);
+
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        var last = item.State<LastPoll>();
+        var pod = StuckRollout.FindPod(item.Live, item.Observed);
+        // A controller without the bug deletes the pod within moments, so it must be found in two consecutive polls.
+        if (pod is not null && pod.Uid == last.Uid)
+            await PodGate.RemoveStatelessAsync(kubernetes, pod, cancellationToken);
+        last.Uid = pod?.Uid;
+        return LoopResult.Done;
+    }
+
+    private sealed class LastPoll
+    {
+        public string? Uid { get; set; }
+    }
+}
