@@ -128,7 +128,14 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         if (options.IsResize)
         {
             var patch = ApiBodies.ToUtf8(desired.ToNode());
-            return SendPatchAsync(desired.Key, "/resize", ApiRequest.MergePatch, _ => patch, options, cancellationToken);
+            return SendPatchAsync(
+                desired.Key,
+                "/resize",
+                ApiRequest.MergePatch,
+                _ => patch,
+                options,
+                cancellationToken
+            );
         }
 
         if (options.IsMergePatch)

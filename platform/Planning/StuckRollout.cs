@@ -10,7 +10,7 @@ namespace GitOpsKafka.Platform.Planning;
 /// </summary>
 public static class StuckRollout
 {
-    /// <summary>Returns whether Kubernetes replaces all pods of the StatefulSet, and some of them are outdated.</summary>
+    /// <summary>Returns whether Kubernetes updates all pods of the StatefulSet, and some are outdated.</summary>
     public static bool IsRolling(KubeObject statefulSet) =>
         statefulSet.At("spec", "updateStrategy", "rollingUpdate", "partition")?.GetInt32() == 0
         && statefulSet.IsStatusCurrent

@@ -37,7 +37,7 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
     /// <summary>Returns the scheduler's message for a PVC that no machine can use, and otherwise null.</summary>
     public Func<KubeObject, string?> FindVolumeProblem { get; set; } = static _ => null;
 
-    /// <summary>Returns <c>Infeasible</c> or <c>Deferred</c> for a pod whose new resources do not fit, or null.</summary>
+    /// <summary>Returns <c>Infeasible</c> or <c>Deferred</c> for a resize that does not fit, or null.</summary>
     public Func<KubeObject, string?> FindResizeObstacle { get; set; } = static _ => null;
 
     /// <summary>The time at which the next pod starts or terminates; null if none is pending.</summary>

@@ -199,7 +199,9 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
             platform,
             $"KafkaCluster/{Namespace}/trial",
             "trial.yaml",
-            TrialManifests.All("2Gi", "").Replace("    resources: {requests: {cpu: 50m", "    resources: {requests: {cpu: 60m")
+            TrialManifests
+                .All("2Gi", "")
+                .Replace("    resources: {requests: {cpu: 50m", "    resources: {requests: {cpu: 60m")
         );
         await platform.Cluster.KillPodAsync(WorkerPod, None);
         await commit.PushAsync();

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -15,8 +16,9 @@ internal sealed class StuckRolloutLoop(IKubernetesApi kubernetes) : ControlLoop
     public override LoopSettings Settings { get; } =
         new("continue the rollout of", ResourceType.StatefulSets) { Interval = TimeSpan.FromSeconds(30) };
 
+    /// <summary>A manual edit can give nodes a rolling update too, but they restart only after safety checks.</summary>
     public override bool Selects(KubeObject live, ObservedState observed) =>
-        !live.IsTerminating && StuckRollout.IsRolling(live);
+        !live.IsTerminating && StuckRollout.IsRolling(live) && OwnerOf(live)?.Kind != KafkaCluster.KindName;
 
     public override ResourceKey? OwnerOf(KubeObject live) => StatefulSetMembers.ResourceOf(live);
 

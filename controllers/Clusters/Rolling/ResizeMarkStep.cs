@@ -10,7 +10,11 @@ internal sealed class ResizeMarkStep(IKubernetesApi kubernetes) : IClusterStep
     {
         var resizes = (run.Change?.Effects ?? []).OfType<ClusterEffect.ResizeNodes>().SelectMany(effect => effect.Pods);
         foreach (var resize in resizes.Where(resize => !resize.IsMarked))
-            await kubernetes.ApplyAsync(resize.ToRevisionPatch(resize.Mark), ApplyOptions.WorkerPatch, cancellationToken);
+            await kubernetes.ApplyAsync(
+                resize.ToRevisionPatch(resize.Mark),
+                ApplyOptions.WorkerPatch,
+                cancellationToken
+            );
         return new ClusterStepResult.Continue();
     }
 }

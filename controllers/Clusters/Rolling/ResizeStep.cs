@@ -18,7 +18,7 @@ internal sealed class ResizeStep(
     TimeProvider time
 ) : IClusterStep
 {
-    /// <summary>The kubelet needs seconds. A resize that it has deferred for longer waits for other pods to leave.</summary>
+    /// <summary>The kubelet needs seconds, unless the resize must wait for other pods to leave.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(2);
 
     public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
@@ -93,7 +93,12 @@ internal sealed class ResizeStep(
         }
     }
 
-    private async Task FallBackAsync(ClusterRun run, PodResize resize, string cause, CancellationToken cancellationToken)
+    private async Task FallBackAsync(
+        ClusterRun run,
+        PodResize resize,
+        string cause,
+        CancellationToken cancellationToken
+    )
     {
         var patch = resize.ToRevisionPatch(resize.FailureMark);
         await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);

@@ -16,7 +16,11 @@ public sealed class ResizeTests
     [Theory]
     [InlineData(Small, Large, "CPU request 2")]
     [InlineData(Small, Small + ", limits: {cpu: 3}", "CPU request 500m and limit 3")]
-    [InlineData("limits: {cpu: 1, memory: 2Gi}", "limits: {cpu: 1500m, memory: 2Gi}", "CPU request 1500m and limit 1500m")]
+    [InlineData(
+        "limits: {cpu: 1, memory: 2Gi}",
+        "limits: {cpu: 1500m, memory: 2Gi}",
+        "CPU request 1500m and limit 1500m"
+    )]
     [InlineData(Small, "requests: {cpu: 2, memory: 3Gi}", null)]
     [InlineData(Small + ", limits: {cpu: 3}", Small, null)]
     [InlineData(Small + ", limits: {cpu: 2, memory: 2Gi}", Large + ", limits: {cpu: 2, memory: 2Gi}", null)]
@@ -45,7 +49,10 @@ public sealed class ResizeTests
             {
                 var change = Assert.Single(plan.Changes);
                 Assert.Equal(cpu is null ? RiskClass.Restart : RiskClass.Safe, change.Risk);
-                Assert.Equal(expected, change.Effects.OfType<ClusterEffect.ResizeNodes>().Select(resize => resize.Describe()));
+                Assert.Equal(
+                    expected,
+                    change.Effects.OfType<ClusterEffect.ResizeNodes>().Select(resize => resize.Describe())
+                );
             });
             Assert.Equal(cpu is null ? 3 : 0, pods.Except(cluster.UidsOf(ResourceType.Pods)).Count());
         });
@@ -56,8 +63,10 @@ public sealed class ResizeTests
     {
         static string All(string resources) =>
             $$"""
-                controllers: {replicas: 3, resources: { {{resources}} } }, brokers: {replicas: 3, resources: { {{resources}} } },
-                brokerPools: [{name: fast, firstId: 100, replicas: 1, storage: {ephemeral: true}, resources: { {{resources}} } }],
+                controllers: {replicas: 3, resources: { {{resources}} } },
+                brokers: {replicas: 3, resources: { {{resources}} } },
+                brokerPools: [{name: fast, firstId: 100, replicas: 1, storage: {ephemeral: true},
+                    resources: { {{resources}} } }],
                 pluginImages: [{name: audit, image: "audit:1", path: /plugin}]
                 """;
 
@@ -160,8 +169,7 @@ public sealed class ResizeTests
         });
 
     [Fact]
-    public void Suspension_holds_a_resize_that_has_begun_to_wait() =>
-        OperatedCluster.Run(Spec(Small), async cluster =>
+    public void Suspension_holds_a_resize_that_has_begun_to_wait() => OperatedCluster.Run(Spec(Small), async cluster =>
         {
             await cluster.AnnotateAsync(MetadataKeys.Paused, "true");
             await cluster.PushAsync(Spec(Large));

@@ -105,11 +105,12 @@ internal static class NodeResizes
             (
                 ContainersOf(desired)
                     .FirstOrDefault(other => other.Json.Text("name") == container.Text("name"))
-                    .Json.At("resources", type, "cpu") ?? container.At("resources", type, "cpu")
+                    .Json.At("resources", type, "cpu")
+                ?? container.At("resources", type, "cpu")
             )?.ToString()
         );
 
-    /// <summary>Hashes all that a resize cannot change, which includes the QoS class and which amounts are set.</summary>
+    /// <summary>Hashes all that a resize keeps, including the QoS class and which amounts are set.</summary>
     private static string MarkOf(JsonElement template)
     {
         var qos = $"{QosOf(template)}";
@@ -141,7 +142,10 @@ internal static class NodeResizes
     private static QosClass QosOf(JsonElement template)
     {
         var amounts = (
-            from container in template.At("spec", "containers").Items().Concat(template.At("spec", "initContainers").Items())
+            from container in template
+                .At("spec", "containers")
+                .Items()
+                .Concat(template.At("spec", "initContainers").Items())
             from resource in QosResources
             select (Request: CpuAmounts.RequestOf(container, resource), Limit: CpuAmounts.LimitOf(container, resource))
         ).ToList();

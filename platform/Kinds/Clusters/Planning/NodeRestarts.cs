@@ -35,7 +35,9 @@ internal static class NodeRestarts
                 continue;
             var fields = ChangedTemplateFields(children, key);
             var hasAdditions = children.Any(child => child.Desired.Key == key && child.Additions.Any(IsInPodTemplate));
-            var resizes = NodeResizes.Find(role, children, observed).ToLookup(resize => resize.HasFailed, resize => resize.Pod.Key.Name);
+            var resizes = NodeResizes
+                .Find(role, children, observed)
+                .ToLookup(resize => resize.HasFailed, resize => resize.Pod.Key.Name);
             // A ready node that is being removed needs no new configuration. An unready one may need it in order to be
             // drained.
             ImmutableArray<string> ReasonsOf(PodView pod) =>

@@ -21,7 +21,7 @@ public sealed record PodResize(KubeObject Pod, CpuAmounts Cpu, string Mark)
 
     public bool IsMarked => Pod.Label(RevisionLabel)?.StartsWith(Mark, StringComparison.Ordinal) == true;
 
-    /// <summary>The revision label of a pod that must restart to get this CPU. Another CPU gets a new attempt.</summary>
+    /// <summary>The revision label of a pod that must restart for this CPU. Another CPU is tried again.</summary>
     public string FailureMark
     {
         get
@@ -39,7 +39,7 @@ public sealed record PodResize(KubeObject Pod, CpuAmounts Cpu, string Mark)
     /// <summary>Whether the kubelet reports that the container runs with the CPU.</summary>
     public bool IsApplied => IsRequested && Condition is null && Cpu.IsMetBy(CpuAmounts.OfKafka(Pod.Status.Containers));
 
-    /// <summary>Whether the kubelet will never apply the request. Its condition may still describe an earlier one.</summary>
+    /// <summary>Whether the kubelet will never apply the request. A condition may describe an earlier one.</summary>
     public bool IsInfeasible =>
         IsRequested
         && Pod.Status.Items("conditions")
@@ -52,7 +52,7 @@ public sealed record PodResize(KubeObject Pod, CpuAmounts Cpu, string Mark)
     /// <summary>The kubelet's report about a resize that it has not completed; null if there is none.</summary>
     public LiveCondition? Condition => Pod.FindTrueCondition(Pending) ?? Pod.FindTrueCondition("PodResizeInProgress");
 
-    /// <summary>Returns the merge patch for the subresource <c>resize</c>. A merge patch replaces the whole list.</summary>
+    /// <summary>Returns the merge patch for the subresource <c>resize</c>, which needs all containers.</summary>
     public KubeObject ToResizePatch()
     {
         var containers = JsonArray.Create(Pod.At("spec", "containers")!.Value)!;
