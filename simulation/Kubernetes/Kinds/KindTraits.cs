@@ -58,6 +58,7 @@ internal sealed record KindTraits(ResourceType Type, FieldRules Fields)
             {
                 HasStatus = true,
                 SetDefaults = static (json, _) => PodDefaults.SetPodDefaults(json),
+                Validate = PodRules.Validate,
             },
             ("", "PersistentVolumeClaim") => traits with
             {

@@ -1,5 +1,5 @@
 using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
