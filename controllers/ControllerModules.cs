@@ -35,7 +35,7 @@ public static class ControllerModules
         IConfiguration configuration
     ) =>
         services
-            .AddRunner()
+            .AddRunner(configuration)
             .AddSourceModule()
             .AddClusterModule(configuration)
             .AddExternalClusterModule()
@@ -48,7 +48,7 @@ public static class ControllerModules
             .AddConnectModule()
             .AddConnectorModule()
             .AddMirrorModule()
-            .AddBackupModule(configuration)
+            .AddBackupModule()
             .AddUndeclaredModule()
             .AddMigrations();
 

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
@@ -307,6 +308,9 @@ internal static partial class Log
         ResourceKey resourceKey,
         string explanation
     );
+
+    [LoggerMessage(2081, LogLevel.Warning, "Failed to read the worker's image from {StatefulSet}")]
+    public static partial void WorkerImageUnreadable(this ILogger logger, Exception exception, ObjectKey statefulSet);
 
     [LoggerMessage(2099, LogLevel.Warning, "Deleted {ResourceKey} without changing Kafka, because {Reason}")]
     public static partial void UserLeftInKafka(this ILogger logger, ResourceKey resourceKey, string reason);

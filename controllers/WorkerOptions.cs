@@ -16,6 +16,13 @@ public sealed class WorkerOptions
     public string Name { get; set; } = Environment.MachineName;
 
     /// <summary>
+    /// The GitOpsKafka image for the pods of backups and for downloads, if the worker does not run in its StatefulSet,
+    /// as with <c>gitopskafka run</c>.
+    /// </summary>
+    /// <value>Default: none.</value>
+    public string? Image { get; set; }
+
+    /// <summary>
     /// How long a change waits for Kafka, Connect, a registry or another resource before it fails and is left to the
     /// reconciler to retry.
     /// </summary>

@@ -1,11 +1,18 @@
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Worker.Downloads;
 
 namespace GitOpsKafka.Worker;
 
 internal static class Program
 {
     internal static Task<int> Main(string[] args) =>
-        ProcessEntry.RunAsync(WorkerSwitches.Table, args, () => Create(args));
+        args is [DownloadContainer.Command, var listFile]
+            ? new Downloader(Environment.GetEnvironmentVariable, Console.Out, "/dev/termination-log").RunAsync(
+                listFile,
+                CancellationToken.None
+            )
+            : ProcessEntry.RunAsync(WorkerSwitches.Table, args, () => Create(args));
 
     private static WebApplication Create(string[] args)
     {

@@ -1,11 +1,9 @@
 using GitOpsKafka.Adapters.Backups;
-using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Topics;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -14,16 +12,12 @@ namespace GitOpsKafka.Controllers.Backups;
 /// <summary>Registers the services that reconcile KafkaBackups and KafkaRestores.</summary>
 internal static class BackupModule
 {
-    public static IServiceCollection AddBackupModule(this IServiceCollection services, IConfiguration configuration)
+    public static IServiceCollection AddBackupModule(this IServiceCollection services)
     {
-        // The installation always sets this key to its own namespace, even if it runs no event cluster.
-        var installation = configuration[$"{EventClusterOptions.Section}:{nameof(EventClusterOptions.Namespace)}"];
         services.TryAddSingleton<IBackupApi, BackupHttpApi>();
         return services
             .AddKindController<BackupController<KafkaBackup>>()
             .AddKindController<BackupController<KafkaRestore>>()
-            .AddSingleton(new InstallationNamespace(string.IsNullOrEmpty(installation) ? "gitopskafka" : installation))
-            .AddSingleton<WorkerImageReader>()
             .AddSingleton<BackupObjectReader>()
             .AddSingleton<BackupTokens>()
             .AddSingleton<BackupPodClient>()

@@ -14,7 +14,12 @@ namespace GitOpsKafka.Controllers.Runner;
 /// every field that it sets.
 /// </summary>
 /// <param name="acceptance">Records the manifest that a change applies. Null omits that.</param>
-internal sealed class ObjectWriter(IKubernetesApi kubernetes, AcceptanceGuard? acceptance = null)
+/// <param name="images">Resolves the <see cref="DownloadImage"/>. Null omits that.</param>
+internal sealed class ObjectWriter(
+    IKubernetesApi kubernetes,
+    AcceptanceGuard? acceptance = null,
+    WorkerImageReader? images = null
+)
 {
     public static ApplyOptions Options { get; } = new(MetadataKeys.FieldManager);
 
@@ -57,6 +62,12 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes, AcceptanceGuard? a
     /// </exception>
     public async Task<KubeObject> ApplyAsync(Effect.ApplyObject effect, CancellationToken cancellationToken)
     {
+        if (
+            images is not null
+            && DownloadImage.IsUnresolved(effect.Desired)
+            && await images.ReadAsync(cancellationToken) is { } image
+        )
+            effect = effect with { Desired = DownloadImage.Set(effect.Desired, image.Name) };
         if (effect.TakesOwnership)
             await TakeOverAsync(effect.Desired.Key, cancellationToken);
         var owner = WriteScope.Current?.Run is ChangeRun run && run.Resource.Key == effect.Desired.Key ? run : null;

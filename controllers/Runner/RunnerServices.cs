@@ -7,6 +7,7 @@ using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Sla;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Sla;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
@@ -16,7 +17,7 @@ namespace GitOpsKafka.Controllers.Runner;
 internal static class RunnerServices
 {
     /// <summary>Adds the services that are the same for every kind.</summary>
-    public static IServiceCollection AddRunner(this IServiceCollection services) =>
+    public static IServiceCollection AddRunner(this IServiceCollection services, IConfiguration configuration) =>
         services
             .AddWriteRecording()
             .AddOwnershipCheck()
@@ -44,6 +45,8 @@ internal static class RunnerServices
             .AddSingleton<RecentRejections>()
             .AddLoop<RejectionRetryLoop>()
             .AddSingleton<CachedReader>()
+            .AddSingleton(ReadNamespace(configuration))
+            .AddSingleton<WorkerImageReader>()
             .AddSingleton<ObjectWriter>()
             .AddSingleton<StatusWriter>()
             .AddSingleton<ResourceApplier>()
@@ -65,6 +68,13 @@ internal static class RunnerServices
     /// <summary>Adds the controller of one kind.</summary>
     public static IServiceCollection AddKindController<TController>(this IServiceCollection services)
         where TController : class, IKindController => services.AddSingleton<IKindController, TController>();
+
+    /// <summary>The installation always sets this key to its own namespace, even if it runs no event cluster.</summary>
+    private static InstallationNamespace ReadNamespace(IConfiguration configuration)
+    {
+        var name = configuration[$"{EventClusterOptions.Section}:{nameof(EventClusterOptions.Namespace)}"];
+        return new InstallationNamespace(string.IsNullOrEmpty(name) ? "gitopskafka" : name);
+    }
 
     private static ProgressDeadlineFactory CreateDeadlineFactory(IServiceProvider provider) =>
         new(provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<WatchCaches>(), new Random())

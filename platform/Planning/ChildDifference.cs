@@ -12,10 +12,13 @@ internal sealed record ChildDifference(KubeObject Desired, KubeObject? Live, Imm
     /// <summary>Compares the objects, apart from ignored fields and recorded admission mutations.</summary>
     public static ChildDifference Of(KubeObject rendered, ObservedState observed, DriftDetection? detection)
     {
+        rendered = DownloadImage.KeepRunning(rendered, observed);
         if (observed.Find(rendered.Key) is not { } live)
             return new ChildDifference(rendered, null, []);
         var desired = AdmissionMutations.KeepRecord(IgnoredFields.KeepLive(rendered, live, detection), live);
-        var deltas = ObjectDiff.Between(desired, live, MetadataKeys.FieldManager, MetadataKeys.Provenance);
+        var deltas = ObjectDiff
+            .Between(desired, live, MetadataKeys.FieldManager, MetadataKeys.Provenance)
+            .RemoveAll(delta => DownloadImage.IsPending(delta, live));
         return new ChildDifference(desired, live, AdmissionMutations.Except(deltas, live))
         {
             Additions = StatefulSetAdditions.Of(desired, live),

@@ -20,46 +20,15 @@ internal static class JmxExporter
 
     private const string JarVariable = "METRICS_JAR";
 
-    private const string UrlVariable = "METRICS_JAR_URL";
-
-    private const string Sha256Variable = "METRICS_JAR_SHA256";
+    private const string DownloadedJar = "/tmp/jmx-exporter.jar";
 
     /// <summary>
-    /// The part of a start script that loads the last matching jar of the image. A node without the jar still starts,
-    /// because losing metrics is better than losing brokers. This text is part of the configuration hash.
+    /// The part of a start script that loads the last matching jar. A node without the jar still starts, because losing
+    /// metrics is better than losing brokers. This text is part of the configuration hash.
     /// </summary>
-    public const string Script = FindJar + LoadAgent;
-
-    private const string FindJar = """
+    public const string Script = """
         agent=''
         for jar in $METRICS_JAR; do if [ -f "$jar" ]; then agent=$jar; fi; done
-
-        """;
-
-    /// <summary>
-    /// Keeps the jar on the node's first volume (<c>data</c> is that of a ZooKeeper server), so that a restart does not
-    /// depend on the download. The checksum is verified at every start. No failure here stops the script.
-    /// </summary>
-    private const string DownloadJar = $$"""
-        if [ -z "$agent" ]; then
-          exporter_store=${data:-/tmp}
-          exporter=${FACTS_STORE:-$exporter_store}/jmx-exporter.jar
-          exporter_url=${{{UrlVariable}}:-{{ExporterDownload.DefaultUrl}}}
-          exporter_sum=${{{Sha256Variable}}:-{{ExporterDownload.DefaultSha256}}}
-          verified() { [ -f "$exporter" ] && [ "$(sha256sum < "$exporter")" = "$exporter_sum  -" ]; }
-          if ! verified && ! { mkdir -p "${exporter%/*}" && timeout 30 wget -q -O "$exporter" "$exporter_url"; }; then
-            echo "start.sh: cannot download $exporter_url; set spec.metrics.jmxExporterDownload.url to a mirror" >&2
-          elif verified; then
-            agent=$exporter
-          else
-            echo "start.sh: the SHA-256 of $exporter_url is not $exporter_sum; check spec.metrics.jmxExporterDownload" >&2
-          fi
-          [ -n "$agent" ] || rm -f "$exporter" || true
-        fi
-
-        """;
-
-    private const string LoadAgent = """
         if [ -n "$agent" ]; then
           export KAFKA_OPTS="$KAFKA_OPTS -javaagent:$agent=9404:/etc/kafka-config/jmx-exporter.yaml"
         else
@@ -73,21 +42,27 @@ internal static class JmxExporter
     {
         if (metrics is not { JmxExporter: true })
             yield break;
-        yield return new V1EnvVar { Name = JarVariable, Value = metrics.JmxExporterJar };
-        if (metrics.JmxExporterDownload is not { } download)
-            yield break;
-        yield return new V1EnvVar { Name = UrlVariable, Value = download.Url };
-        yield return new V1EnvVar { Name = Sha256Variable, Value = download.Sha256 };
+        // A jar in the image takes precedence.
+        var jars = IsDownloaded(metrics) ? $"{DownloadedJar} {metrics.JmxExporterJar}" : metrics.JmxExporterJar;
+        yield return new V1EnvVar { Name = JarVariable, Value = jars };
     }
 
-    /// <summary>
-    /// Adds the download of a missing jar to a start script, unless the user provides the jar under a custom path. The
-    /// download is not part of the configuration hash, because a node that has its jar needs no restart for it.
-    /// </summary>
-    public static string AddDownload(string script, Metrics? metrics) =>
-        metrics is { JmxExporterDownload: not null } or { JmxExporterJar: Metrics.DefaultJar }
-            ? script.Replace(Script, FindJar + DownloadJar + LoadAgent, StringComparison.Ordinal)
-            : script;
+    /// <summary>Returns the download of the jar; none if the exporter is off, or the user provides the jar.</summary>
+    /// <param name="cacheFolder">
+    /// The folder on a volume that keeps the jar, so that a restart does not depend on the server; null for none.
+    /// </param>
+    public static IEnumerable<Download> Downloads(Metrics? metrics, string? cacheFolder)
+    {
+        if (metrics is not { JmxExporter: true } || !IsDownloaded(metrics))
+            yield break;
+        var source = metrics.JmxExporterDownload ?? new ExporterDownload();
+        yield return new Download("the JMX exporter", source.Url, DownloadedJar)
+        {
+            Sha256 = source.Sha256,
+            Cache = cacheFolder is null ? null : $"{cacheFolder}/jmx-exporter.jar",
+            IsOptional = true,
+        };
+    }
 
     /// <summary>
     /// Returns the exporter configuration, which selects and names the metrics. A custom configuration is written as
@@ -112,4 +87,7 @@ internal static class JmxExporter
                 KeyValuePair.Create("prometheus.io/port", $"{Port}"),
                 KeyValuePair.Create("prometheus.io/path", "/metrics"),
             ];
+
+    private static bool IsDownloaded(Metrics metrics) =>
+        metrics is { JmxExporterDownload: not null } or { JmxExporterJar: Metrics.DefaultJar };
 }

@@ -38,21 +38,20 @@ internal static class PodOverrides
 
     private static void AddToPod(JsonObject pod, PodTemplate podTemplate)
     {
-        var kafka = pod["containers"]![0]!.AsObject();
-        Add(
-            kafka,
-            "env",
-            podTemplate.ExtraEnv.Where(variable => !ReservedPodNames.IsVariable(variable.Name)).Select(ToJson)
-        );
-        Add(
-            kafka,
-            "volumeMounts",
-            podTemplate
-                .ExtraVolumeMounts.Where(mount =>
-                    mount.GetString("mountPath") is { } path && !ReservedPodNames.IsPath(path)
-                )
-                .Select(ToJson)
-        );
+        AddToContainer(pod["containers"]![0]!.AsObject(), podTemplate, _ => true);
+        // The download needs the variables for its proxy and the volume with its CA. Other mounts could hide its program.
+        var caFile = podTemplate
+            .ExtraEnv.LastOrDefault(variable => variable.Name == DownloadContainer.CaVariable)
+            ?.Value;
+        if (
+            pod["initContainers"]
+                ?.AsArray()
+                .FirstOrDefault(container => (string?)container!["name"] == DownloadContainer.Name) is
+            { } download
+        )
+            AddToContainer(download.AsObject(), podTemplate, path =>
+                caFile is not null && ReservedPodNames.IsWithin(caFile, path)
+            );
         Add(
             pod,
             "containers",
@@ -80,6 +79,24 @@ internal static class PodOverrides
             pod["priorityClassName"] = podTemplate.PriorityClassName;
         if (podTemplate.Affinity is not null)
             Merge(pod["affinity"]!.AsObject(), ToJson(podTemplate.Affinity)!.AsObject());
+    }
+
+    private static void AddToContainer(JsonObject container, PodTemplate podTemplate, Func<string, bool> needsMount)
+    {
+        Add(
+            container,
+            "env",
+            podTemplate.ExtraEnv.Where(variable => !ReservedPodNames.IsVariable(variable.Name)).Select(ToJson)
+        );
+        Add(
+            container,
+            "volumeMounts",
+            podTemplate
+                .ExtraVolumeMounts.Where(mount =>
+                    mount.GetString("mountPath") is { } path && !ReservedPodNames.IsPath(path) && needsMount(path)
+                )
+                .Select(ToJson)
+        );
     }
 
     /// <summary>

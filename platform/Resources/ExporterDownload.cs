@@ -3,7 +3,7 @@ using System.ComponentModel.DataAnnotations;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>Configures where pods download the JMX exporter if their image does not contain it. Immutable.</summary>
+/// <summary>Configures where pods download the JMX exporter. Immutable.</summary>
 public sealed record ExporterDownload
 {
     /// <summary>The URL of an official release of the JMX exporter.</summary>

@@ -29,7 +29,7 @@ public sealed record Metrics
     public string JmxExporterJar { get; init; } = DefaultJar;
 
     [Description(
-        "Location from which a pod downloads the exporter if its image does not contain it. "
+        "Location from which a pod downloads the exporter. A JAR in its image takes precedence. "
             + "Defaults to the exporter's GitHub release. If the download fails, the pod starts without metrics."
     )]
     public ExporterDownload? JmxExporterDownload { get; init; }

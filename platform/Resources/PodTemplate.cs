@@ -77,8 +77,8 @@ public sealed record PodTemplate
 
     [MaxLength(64)]
     [Description(
-        "Additional environment variables of the main container. As in a pod, $(NAME) refers to another "
-            + "variable and $$ stands for one dollar sign."
+        "Additional environment variables of the main container and of the container that downloads plugins and the "
+            + "JMX exporter. As in a pod, $(NAME) refers to another variable and $$ stands for one dollar sign."
     )]
     public IReadOnlyList<EnvironmentVariable> ExtraEnv { get; init; } = [];
 

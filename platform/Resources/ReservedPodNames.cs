@@ -27,8 +27,6 @@ public static class ReservedPodNames
         "HEAP_OPTIONS",
         "GITOPSKAFKA_JVM_OPTIONS",
         "METRICS_JAR",
-        "METRICS_JAR_URL",
-        "METRICS_JAR_SHA256",
         "KAFKA_HEAP_OPTS",
         "KAFKA_LOG4J_OPTS",
         "KAFKA_OPTS",
@@ -62,6 +60,6 @@ public static class ReservedPodNames
     public static bool IsPath(string path) =>
         Paths.Any(reserved => IsWithin(path, reserved) || IsWithin(reserved, path));
 
-    private static bool IsWithin(string path, string directory) =>
+    internal static bool IsWithin(string path, string directory) =>
         $"{path.TrimEnd('/')}/".StartsWith($"{directory.TrimEnd('/')}/", StringComparison.Ordinal);
 }

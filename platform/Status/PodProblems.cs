@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Status;
@@ -15,6 +16,8 @@ public static partial class PodProblems
 
     private const string RepairMachine =
         "restore the machine or, if it is lost, follow 'gitopskafka docs guides/node-maintenance.md#a-machine-is-lost'";
+
+    private const string DownloadGuide = "'gitopskafka docs guides/kafka-connect.md#downloads'";
 
     /// <summary>The scheduler lists a reason for each group of machines, and a runtime can quote a command.</summary>
     private const int MaxMessageLength = 400;
@@ -102,6 +105,27 @@ public static partial class PodProblems
             .FirstOrDefault(problem => problem is not null);
     }
 
+    /// <summary>Returns a clause for a Ready message if a pod started without an optional download; or empty.</summary>
+    /// <param name="label">The value of <see cref="MetadataKeys.Cluster"/> on the pods.</param>
+    internal static string DescribeSkippedDownload(string @namespace, string label, ObservedState observed)
+    {
+        if (!observed.Objects.ContainsKey(ResourceType.Pods))
+            return "";
+        var clauses =
+            from pod in observed.InNamespace(ResourceType.Pods, @namespace)
+            where pod.Label(MetadataKeys.Cluster) == label
+            from container in pod.Status.InitContainers
+            let failure = FindDownloadFailure(container, container.At("state", "terminated") ?? default)
+            where failure is not null
+            select $", but pod {pod.Key.Name} {failure}";
+        return clauses.Min(StringComparer.Ordinal) ?? "";
+    }
+
+    private static string? FindDownloadFailure(JsonElement container, JsonElement exit) =>
+        container.Text("name") == DownloadContainer.Name && exit.Text("message") is { Length: > 0 } message
+            ? ToLine(message)
+            : null;
+
     private static PodProblem? FindSchedulingProblem(
         KubeObject pod,
         KubeObject? owner,
@@ -146,7 +170,9 @@ public static partial class PodProblems
             "ErrImagePull" or "ImagePullBackOff" or "ErrImageNeverPull" or "InvalidImageName" => new PodProblem(
                 "ImagePullFailed",
                 $"pod {name} cannot pull {container.Text("image")}",
-                $"check spec.image, and create the image pull Secret in namespace {pod.Key.Namespace}"
+                container.Text("name") == DownloadContainer.Name
+                    ? $"make the image of GitOpsKafka available to the pod (see {DownloadGuide})"
+                    : $"check spec.image, and create the image pull Secret in namespace {pod.Key.Namespace}"
             ),
             "CreateContainerConfigError" or "CreateContainerError" => new PodProblem(
                 PodFailing,
@@ -196,6 +222,12 @@ public static partial class PodProblems
                 PodFailing,
                 $"pod {name} ran out of memory",
                 "raise resources.limits.memory in the spec"
+            );
+        if (FindDownloadFailure(container, exit) is { } failure)
+            return new PodProblem(
+                PodFailing,
+                $"pod {name} {failure}",
+                $"check the URL, the checksum, the proxy and the CA (see {DownloadGuide})"
             );
         if (VolumeReport.Of(exit) is { IsFull: true } full)
             return new PodProblem(

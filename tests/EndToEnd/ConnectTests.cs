@@ -11,10 +11,13 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 
-/// <summary>Tests a Connect pod that downloads a plugin and runs a connector from it.</summary>
+/// <summary>
+/// Tests a Connect pod that downloads a plugin and the JMX exporter through a proxy, from a server with a private CA,
+/// and runs a connector from that plugin.
+/// </summary>
 [Collection(RealPlatformCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class ConnectTests(RealPlatform platform, ITestOutputHelper output) : IAsyncLifetime
+public sealed class ConnectTests(RealPlatform platform, ITestOutputHelper output) : IAsyncLifetime, IDisposable
 {
     private const string Namespace = "streaming";
 
@@ -25,39 +28,64 @@ public sealed class ConnectTests(RealPlatform platform, ITestOutputHelper output
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(4);
 
     private readonly long _started = Stopwatch.GetTimestamp();
-    private FileServer? _pluginServer;
+    private readonly CertificateAuthority _ca = new("company");
+    private FileServer? _server;
+    private TunnelProxy? _proxy;
     private string _pluginSha512 = "";
+    private string _exporterSha256 = "";
 
     public async Task InitializeAsync()
     {
         if (platform.SkipReason is not null || !platform.Cluster.IsLocal)
             return;
+        if (TestDependencies.WithNodes.JmxExporterJar is not { } jar)
+            return;
+        await ProductImage.LoadAsync(platform.Cluster);
         var libs = Path.Combine(TestDependencies.WithNodes.Kafka(Version).Home, "libs");
         var plugin = await File.ReadAllBytesAsync(Path.Combine(libs, $"connect-file-{Version}.jar"), None);
-        _pluginServer = new FileServer(plugin, platform.Cluster.Host);
+        var exporter = await File.ReadAllBytesAsync(jar, None);
+        _server = new FileServer(plugin, platform.Cluster.Host, _ca.IssueServerCertificate(ConnectManifests.FileHost));
+        _server.Files["/exporter.jar"] = exporter;
+        _proxy = new TunnelProxy(_server.Url.Port, platform.Cluster.Host);
         _pluginSha512 = Convert.ToHexStringLower(SHA512.HashData(plugin));
+        _exporterSha256 = Convert.ToHexStringLower(SHA256.HashData(exporter));
     }
 
     public async Task DisposeAsync()
     {
-        if (_pluginServer is not null)
-            await _pluginServer.DisposeAsync();
+        if (_proxy is not null)
+            await _proxy.DisposeAsync();
+        if (_server is not null)
+            await _server.DisposeAsync();
     }
 
+    public void Dispose() => _ca.Dispose();
+
     [SkippableFact]
-    public async Task Connector_from_a_downloaded_plugin_copies_records()
+    public async Task Plugin_and_exporter_load_through_a_proxy_after_its_password_is_corrected()
     {
         SkipUnlessLocal();
         await platform.EnsureOrdersClusterAsync();
+        await SetProxyAsync(_proxy!.Url.Replace("@", "-old@", StringComparison.Ordinal));
         var manifests = new[] { OrdersManifests.Topic("archived.v1"), Archive("orders", user: null, "archived.v1") };
 
         await RunAsync(manifests, "kafkaconnect/archive", async () =>
         {
+            await AssertProxyFailureIsReportedAsync();
+            await SetProxyAsync(_proxy.Url);
             await WaitForReadyAsync("kafkatopic/archived.v1", "kafkaconnect/archive", "kafkaconnector/archive");
             await AssertRecordsAreCopiedAsync(
                 new ClientConfig { BootstrapServers = "orders-bootstrap.streaming.svc:9092" },
                 "archived.v1"
             );
+            var metrics = await platform.Cluster.Kubectl.GetAsync(
+                None,
+                "get",
+                "--raw",
+                $"/api/v1/namespaces/{Namespace}/pods/{ConnectManifests.Pod}:9404/proxy/metrics"
+            );
+            Assert.Contains("\nkafka_connect_", metrics, StringComparison.Ordinal);
+            Assert.Equal(Enumerable.Repeat($"{ConnectManifests.FileHost}:443", 2), _proxy.Tunnels);
         });
     }
 
@@ -66,6 +94,7 @@ public sealed class ConnectTests(RealPlatform platform, ITestOutputHelper output
     public async Task Market_sample_becomes_ready_and_its_records_flow_through_a_connector()
     {
         SkipUnlessLocal();
+        await SetProxyAsync(_proxy!.Url);
         var sample = await File.ReadAllTextAsync(Path.Combine(Checkout.Root, "manifests", "samples", "market.yaml"));
         string[] manifests =
         [
@@ -93,10 +122,48 @@ public sealed class ConnectTests(RealPlatform platform, ITestOutputHelper output
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);
         Skip.IfNot(platform.Cluster.IsLocal, $"The pods of {NodeCluster.KubeconfigVariable} cannot reach the plugin.");
+        Skip.If(_server is null, TestDependencies.WithNodes.JmxExporterSkipReason);
     }
 
     private string Archive(string cluster, string? user, string topic) =>
-        ConnectManifests.Archive(cluster, user, topic, _pluginServer!.Url, _pluginSha512);
+        ConnectManifests.Archive(cluster, user, topic, _pluginSha512, _exporterSha256);
+
+    private async Task SetProxyAsync(string url)
+    {
+        var secret = $$"""
+            apiVersion: v1
+            kind: Secret
+            metadata: {name: {{ConnectManifests.EgressSecret}}, namespace: {{Namespace}} }
+            stringData: {proxy: "{{url}}", ca.crt: "{{_ca.CertificatePem.ReplaceLineEndings("\\n")}}"}
+            """;
+        (await platform.Cluster.Kubectl.ApplyAsync(secret, None)).EnsureSuccess();
+    }
+
+    private async Task AssertProxyFailureIsReportedAsync()
+    {
+        const string Cause = $"{ConnectManifests.Pod} cannot download plugin file from {ConnectManifests.FileHost}";
+        var connect = await Eventually.GetAsync(
+            async () =>
+            {
+                var json = $"{await platform.FindAsync("kafkaconnect/archive", Namespace)}";
+                return json.Contains(Cause, StringComparison.Ordinal) ? json : null;
+            },
+            "the status to name the failed download",
+            WaitTimeout
+        );
+        var log = await platform.Cluster.Kubectl.GetAsync(
+            None,
+            "logs",
+            $"--namespace={Namespace}",
+            ConnectManifests.Pod,
+            "--container=gitopskafka-download"
+        );
+
+        output.WriteLine(log);
+        Assert.Contains("407", connect[connect.IndexOf(Cause, StringComparison.Ordinal)..], StringComparison.Ordinal);
+        Assert.DoesNotContain(TunnelProxy.Password, connect + log, StringComparison.Ordinal);
+        LogStep("the wrong password of the proxy is reported");
+    }
 
     /// <summary>
     /// Pushes the manifests in one commit, runs the scenario and removes them. It then waits until their pods are gone,

@@ -145,6 +145,7 @@ public sealed class VersionTests(RealPlatform platform, ITestOutputHelper output
         );
         Skip.If(platform.Cluster.IsLocal && _exporter is null, TestDependencies.WithNodes.JmxExporterSkipReason);
         await platform.Cluster.LoadKafkaImageAsync(TestDependencies.WithNodes.Kafka(version), None);
+        await ProductImage.LoadAsync(platform.Cluster);
         await platform.Namespaces.CreateAsync(Namespace);
         var name = $"{quorum}-{version.Replace('.', '-')}";
         try

@@ -72,7 +72,15 @@ public static class ConnectStatus
         : !WereObjectsApplied(live) && ConnectPlanning.LogLevelsOf(connect, observed).Any(pod => pod.IsDue)
             ? new Health.Progressing(ReconcileProgress.NotMadeYet, "the log levels are not set yet")
         : AreRolledOut(connect, workers)
-            ? new Health.Ready("AllWorkersReady", $"{connect.Spec.Replicas} workers are ready")
+            ? new Health.Ready(
+                "AllWorkersReady",
+                $"{connect.Spec.Replicas} workers are ready"
+                    + PodProblems.DescribeSkippedDownload(
+                        live.Key.Namespace,
+                        ConnectRenderer.LabelOf(live.Key.Name),
+                        observed
+                    )
+            )
         : new Health.Progressing(ReconcileProgress.NodesNotReady, Describe(connect, workers));
 
     /// <summary>Returns whether all objects of this generation were once observed in the desired state.</summary>

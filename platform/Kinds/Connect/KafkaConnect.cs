@@ -90,8 +90,7 @@ public sealed record KafkaConnectSpec : StatelessPods
 
     [MaxLength(64)]
     [Description(
-        "Plugins that each pod downloads at startup, in addition to those in /opt/kafka/plugins in the image. A "
-            + "custom image needs wget, sha512sum, unzip and tar for the download."
+        "Plugins that each pod downloads at startup, in addition to those in /opt/kafka/plugins in the image."
     )]
     public IReadOnlyList<FetchedPlugin> Plugins { get; init; } = [];
 

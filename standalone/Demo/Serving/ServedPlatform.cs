@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -80,11 +79,11 @@ internal abstract class ServedPlatform : EmbeddedPlatform
     protected override void Configure(HostApplicationBuilder builder)
     {
         base.Configure(builder);
-        builder.Configuration.AddInMemoryCollection([new("EventCluster:Namespace", InstallationNamespace)]);
-        builder
-            .Services.AddSingleton<IBackupApi>(Backups)
-            .AddSingleton(new WorkerImage { Name = "gitopskafka:demo" })
-            .AddSingleton(SourceRestriction.Demo);
+        builder.Configuration.AddInMemoryCollection([
+            new("EventCluster:Namespace", InstallationNamespace),
+            new("Worker:Image", "gitopskafka:demo"),
+        ]);
+        builder.Services.AddSingleton<IBackupApi>(Backups).AddSingleton(SourceRestriction.Demo);
     }
 
     protected override void PostConfigure(IServiceCollection services) =>

@@ -453,6 +453,8 @@ public class RealPlatform : IAsyncLifetime
                 _eventBroker!.BootstrapServers,
                 "--spool-directory",
                 _folder.CreateFolder("worker-spool"),
+                "--Worker:Image",
+                $"{ProductImage.Repository}:{ProductImage.Tag}",
                 "--Certificates:Interval",
                 "00:00:05",
                 "--Certificates:PendingInterval",

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Backups.Status;

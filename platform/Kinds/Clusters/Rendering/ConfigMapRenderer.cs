@@ -1,6 +1,5 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rendering;
-using k8s.Models;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 
@@ -11,18 +10,8 @@ internal static class ConfigMapRenderer
 
     public static string ConfigFile(NodeRoleView role) => role.IsZooKeeper ? ZooKeeperConfig.File : PropertiesFile;
 
-    public static KubeObject Render(NodeRoleView role)
-    {
-        var data = Data(role);
-        data[ConfigFiles.StartFile] = JmxExporter.AddDownload(
-            data[ConfigFiles.StartFile],
-            role.Identity.Cluster.Spec.Metrics
-        );
-        return Rendered.Object(
-            ResourceType.ConfigMaps,
-            new V1ConfigMap { Metadata = RoleMetadata.OfConfigMap(role), Data = data }
-        );
-    }
+    public static KubeObject Render(NodeRoleView role) =>
+        Rendered.ConfigMap(RoleMetadata.OfConfigMap(role), Data(role));
 
     public static Dictionary<string, string> Data(NodeRoleView role)
     {
@@ -40,6 +29,8 @@ internal static class ConfigMapRenderer
             data[JmxExporter.File] = JmxExporter.RenderConfig(role.Identity.Cluster.Spec.Metrics, rules);
         }
 
+        if (role.Downloads.Any())
+            data[DownloadContainer.File] = DownloadContainer.RenderFile(role.Downloads);
         return data;
     }
 }

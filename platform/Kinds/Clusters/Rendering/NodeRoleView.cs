@@ -128,6 +128,13 @@ internal sealed record NodeRoleView(ClusterIdentity Identity, string Label, stri
             ? plugins.Where(plugin => plugin.Name != spec.TieredStorage?.Plugin)
             : [];
 
+    /// <summary>The files that the nodes download, and keep on their first volume.</summary>
+    public IEnumerable<Download> Downloads =>
+        JmxExporter.Downloads(
+            Identity.Cluster.Spec.Metrics,
+            $"{DataFolders.First()}/{(IsZooKeeper ? "zookeeper" : "facts")}"
+        );
+
     /// <summary>Whether the nodes listen on the metrics port. ZooKeeper loads no reporter.</summary>
     public bool ServesMetrics =>
         IsZooKeeper ? Identity.HasMetrics : JmxExporter.UsesPort(Identity.Cluster.Spec.Metrics);

@@ -33,10 +33,17 @@ internal static class PodRenderer
             Volumes = [.. Volumes(role), .. OAuthSettings.Volumes(role), .. PluginImages.Volumes(role.Plugins)],
         };
 
-    private static List<V1Container>? InitContainers(NodeRoleView role) =>
-        PluginImages.InitContainers(role.Plugins, Resources(role.Spec.Resources)).ToList() is { Count: > 0 } containers
-            ? containers
-            : null;
+    private static List<V1Container>? InitContainers(NodeRoleView role)
+    {
+        var containers = PluginImages.InitContainers(role.Plugins, Resources(role.Spec.Resources)).ToList();
+        if (role.Downloads.Any())
+        {
+            var firstVolume = Mounts(role).Where(mount => mount.MountPath == role.DataFolders.First());
+            containers.Add(DownloadContainer.Render(Resources(role.Spec.Resources), firstVolume));
+        }
+
+        return containers.Count == 0 ? null : containers;
+    }
 
     private static V1Container Container(NodeRoleView role) =>
         new()

@@ -240,7 +240,10 @@ public static class ClusterStatus
         var work = FindPhasedWork(cluster, observed) ?? (areReady ? FindPendingWork(cluster, live, observed) : null);
         if (areReady && work is null)
         {
-            var clauses = DescribeVersionMismatch(cluster, nodes) + DescribeRouteProblem(cluster, observed);
+            var clauses =
+                DescribeVersionMismatch(cluster, nodes)
+                + DescribeRouteProblem(cluster, observed)
+                + PodProblems.DescribeSkippedDownload(live.Key.Namespace, live.Key.Name, observed);
             return new Health.Ready("AllNodesReady", $"{CountReady(nodes)} nodes are ready{clauses}");
         }
 

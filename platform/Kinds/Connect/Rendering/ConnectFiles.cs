@@ -6,7 +6,7 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Connect.Rendering;
 
-/// <summary>Renders the files in the ConfigMap of Connect workers: their configuration and start scripts.</summary>
+/// <summary>Renders the files in the ConfigMap of Connect workers: their configuration and start script.</summary>
 internal static class ConnectFiles
 {
     public static Dictionary<string, string> Render(ConnectIdentity identity)
@@ -15,7 +15,11 @@ internal static class ConnectFiles
         var files = new Dictionary<string, string>(StringComparer.Ordinal)
         {
             [ConnectSettings.File] = WorkerProperties(ConnectSettings.Build(identity)),
-            [ConfigFiles.StartFile] = JmxExporter.AddDownload(StartScript(identity), identity.Connect.Spec.Metrics),
+            [ConfigFiles.StartFile] = ConnectScript.Start(
+                identity.HasMetrics,
+                identity.Connect.Spec.Jvm,
+                identity.ClassPathPlugins
+            ),
             [JavaSecurity.File] = JavaSecurity.Text,
             [logging.File] = logging.Text,
         };
@@ -23,17 +27,29 @@ internal static class ConnectFiles
             files[ConnectClientConfig.File] = ClientFile(identity);
         if (identity.HasMetrics)
             files[JmxExporter.File] = JmxExporter.RenderConfig(identity.Connect.Spec.Metrics, JmxRules.Connect);
-        if (identity.Connect.Spec.Plugins.Count == 0)
-            return files;
-        files[ConnectScript.FetchFile] = ConnectScript.Fetch;
-        files[ConnectScript.PluginsFile] = string.Concat(
-            identity.Connect.Spec.Plugins.SelectMany(plugin =>
-                plugin.Artifacts.Select(file =>
-                    $"{plugin.Name} {Print.EnumValue(file.Type)} {file.Sha512 ?? "-"} {EscapeUrl(file.Url)}\n"
-                )
-            )
-        );
+        if (Downloads(identity).Any())
+            files[DownloadContainer.File] = DownloadContainer.RenderFile(Downloads(identity));
         return files;
+    }
+
+    /// <summary>Returns the files that a worker downloads. Jars are numbered, because their URLs may have no name.</summary>
+    public static IEnumerable<Download> Downloads(ConnectIdentity identity)
+    {
+        var plugins =
+            from plugin in identity.Connect.Spec.Plugins
+            from file in plugin.Artifacts.Index()
+            let folder = $"{ConnectSettings.PluginsFolder}/{plugin.Name}"
+            let isJar = file.Item.Type == ArtifactType.Jar
+            select new Download(
+                $"plugin {plugin.Name}",
+                file.Item.Url,
+                isJar ? $"{folder}/{file.Index + 1}.jar" : folder
+            )
+            {
+                Archive = isJar ? null : Print.EnumValue(file.Item.Type),
+                Sha512 = file.Item.Sha512,
+            };
+        return plugins.Concat(JmxExporter.Downloads(identity.Connect.Spec.Metrics, cacheFolder: null));
     }
 
     /// <summary>
@@ -47,8 +63,6 @@ internal static class ConnectFiles
         files[ConnectSettings.File] = ServerProperties.Serialize(
             ConnectSettings.Build(identity).Where(setting => ConnectSettings.RequiresRestart(setting.Key))
         );
-        // Only a starting worker downloads the exporter, so the download restarts nothing.
-        files[ConfigFiles.StartFile] = StartScript(identity);
         files.Remove(JmxExporter.File);
         var logging = NodeLogging.ForConfigHash(identity.Version, identity.Connect.Spec.Logging);
         files[logging.File] = logging.Text;
@@ -80,9 +94,6 @@ internal static class ConnectFiles
         return published?.BootstrapServers is { } address ? $"{listener.Protocol} {address}" : null;
     }
 
-    private static string StartScript(ConnectIdentity identity) =>
-        ConnectScript.Start(identity.HasMetrics, identity.Connect.Spec.Jvm, identity.ClassPathPlugins);
-
     private static string WorkerProperties(IEnumerable<KeyValuePair<string, string>> settings) =>
         PropertiesTemplate.Render(settings, ["@POD@"], "rest.advertised.host.name");
 
@@ -91,15 +102,5 @@ internal static class ConnectFiles
             ConnectClientConfig.Settings(identity),
             [ConnectClientConfig.PasswordPlaceholder],
             "sasl.jaas.config"
-        );
-
-    /// <summary>
-    /// Percent-encodes whitespace and control characters, so that a URL cannot add a line to the download list. The
-    /// rules deny such a URL, but a live resource can predate them.
-    /// </summary>
-    private static string EscapeUrl(string url) =>
-        string.Concat(
-            url.Trim()
-                .Select(character => character is <= ' ' or '\x7f' ? $"%{(int)character:X2}" : character.ToString())
         );
 }

@@ -3,39 +3,9 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Connect.Rendering;
 
-/// <summary>The scripts that the containers of Connect workers run.</summary>
+/// <summary>The start script of Connect workers.</summary>
 internal static class ConnectScript
 {
-    public const string FetchFile = "fetch.sh";
-
-    /// <summary>
-    /// The download list. Each line has the plugin name, the artifact type, the SHA-512 or a dash, and the URL.
-    /// </summary>
-    public const string PluginsFile = "plugins";
-
-    /// <summary>
-    /// Downloads the plugins before a worker starts. A restarted container starts over, so the folders may already
-    /// contain files.
-    /// </summary>
-    public const string Fetch = """
-        #!/bin/sh
-        set -eu
-        number=0
-        while read -r plugin type sum url; do
-          number=$((number + 1))
-          folder=/var/lib/kafka/plugins/$plugin
-          mkdir -p "$folder"
-          wget -q -O /tmp/plugin "$url"
-          if [ "$sum" != - ]; then echo "$sum  /tmp/plugin" | sha512sum -c -; fi
-          case $type in
-            jar) mv /tmp/plugin "$folder/$number.jar" ;;
-            zip) unzip -q -o /tmp/plugin -d "$folder" ;;
-            tgz) tar -xzf /tmp/plugin -C "$folder" ;;
-          esac
-        done < /etc/kafka-config/plugins
-
-        """;
-
     /// <summary>
     /// Returns the start script. Connect does not pass its own connection settings to connectors, so the script repeats
     /// them under the prefix of each client.

@@ -72,8 +72,14 @@ internal static class ConnectStatefulSetRenderer
     {
         var spec = identity.Connect.Spec;
         var containers = PluginImages.InitContainers(spec.PluginImages, PodRenderer.Resources(spec.Resources)).ToList();
-        if (spec.Plugins.Count > 0)
-            containers.Add(Container(identity, "plugins", ConnectScript.FetchFile));
+        if (ConnectFiles.Downloads(identity).Any())
+        {
+            var plugins = ConnectVolumes
+                .Mounts(identity)
+                .Where(mount => mount.MountPath == ConnectSettings.PluginsFolder);
+            containers.Add(DownloadContainer.Render(PodRenderer.Resources(spec.Resources), plugins));
+        }
+
         return containers.Count == 0 ? null : containers;
     }
 
@@ -85,35 +91,32 @@ internal static class ConnectStatefulSetRenderer
     private static long TerminationGraceSeconds(KafkaConnectSpec spec) =>
         Math.Max(60, 30 + ((new Settings(spec.Config).Number("task.shutdown.graceful.timeout.ms") ?? 0) / 1000));
 
-    private static V1Container WorkerContainer(ConnectIdentity identity)
-    {
-        var worker = Container(identity, ReservedPodNames.Container, ConfigFiles.StartFile);
-        worker.Env = [.. Environment(identity)];
-        worker.VolumeMounts = [.. worker.VolumeMounts, .. PluginImages.Mounts(identity.Connect.Spec.PluginImages)];
-        worker.Ports =
-        [
-            PodParts.Port("http", ConnectIdentity.Port),
-            .. identity.ServesMetrics
-                ? [PodParts.Port(JmxExporter.PortName, JmxExporter.Port)]
-                : Array.Empty<V1ContainerPort>(),
-        ];
-        // Since Kafka 3.9, /health reports whether a worker has joined its group (KIP-1017). It is used only for
-        // readiness, because a restart does not help a worker that is waiting for Kafka.
-        worker.StartupProbe = Probe("/", 1, 600);
-        worker.ReadinessProbe = Probe(KafkaVersions.IsOlder(identity.Version, "3.9") ? "/" : "/health", 5);
-        worker.LivenessProbe = Probe("/", 10, 30);
-        return worker;
-    }
-
-    private static V1Container Container(ConnectIdentity identity, string name, string script) =>
+    private static V1Container WorkerContainer(ConnectIdentity identity) =>
         new()
         {
-            Name = name,
+            Name = ReservedPodNames.Container,
             Image = identity.Connect.Spec.Image ?? $"apache/kafka:{identity.Version}",
-            Command = ["/bin/sh", $"{ConfigFiles.Folder}/{script}"],
+            Command = ["/bin/sh", $"{ConfigFiles.Folder}/{ConfigFiles.StartFile}"],
+            Env = [.. Environment(identity)],
             Resources = PodRenderer.Resources(identity.Connect.Spec.Resources),
             SecurityContext = PodSecurity.ContainerContext(),
-            VolumeMounts = [.. ConnectVolumes.Mounts(identity)],
+            VolumeMounts =
+            [
+                .. ConnectVolumes.Mounts(identity),
+                .. PluginImages.Mounts(identity.Connect.Spec.PluginImages),
+            ],
+            Ports =
+            [
+                PodParts.Port("http", ConnectIdentity.Port),
+                .. identity.ServesMetrics
+                    ? [PodParts.Port(JmxExporter.PortName, JmxExporter.Port)]
+                    : Array.Empty<V1ContainerPort>(),
+            ],
+            // Since Kafka 3.9, /health reports whether a worker has joined its group (KIP-1017). It is used only for
+            // readiness, because a restart does not help a worker that is waiting for Kafka.
+            StartupProbe = Probe("/", 1, 600),
+            ReadinessProbe = Probe(KafkaVersions.IsOlder(identity.Version, "3.9") ? "/" : "/health", 5),
+            LivenessProbe = Probe("/", 10, 30),
         };
 
     private static IEnumerable<V1EnvVar> Environment(ConnectIdentity identity)

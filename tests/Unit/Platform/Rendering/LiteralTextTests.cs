@@ -1,6 +1,4 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Tests.Support.Rendering;
 using GitOpsKafka.Tests.Support.Rules;
@@ -27,19 +25,6 @@ public sealed class LiteralTextTests
             .ToDictionary(variable => (string)variable!["name"]!, variable => (string?)variable!["value"]);
         Assert.Equal(rendered, variables["KARAPACE_LOG_FORMAT"]);
         Assert.Equal("$(POD_NAME)", variables["KARAPACE_CLIENT_ID"]);
-    }
-
-    [Fact]
-    public void Line_break_in_a_plugin_URL_adds_no_download()
-    {
-        var url = "https://example.com/a.jar\nb\tjar\t-\thttp://example.com/b.jar\n";
-        var plugin = new FetchedPlugin { Name = "a", Artifacts = [new() { Type = ArtifactType.Jar, Url = url }] };
-        var connect = Connects.Shop with { Spec = Connects.Shop.Spec with { Plugins = [plugin] } };
-
-        Assert.Equal(
-            "a jar - https://example.com/a.jar%0Ab%09jar%09-%09http://example.com/b.jar\n",
-            Connects.Files(connect, Connects.WithCluster)[ConnectScript.PluginsFile]
-        );
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Status;
@@ -126,6 +127,43 @@ public sealed class PodProblemsTests
         var pod = KubeObject.Of(ResourceType.Pods, json);
 
         Assert.Equal(cause, PodProblems.Find(pod, WithPvc("Bound"), Created.AddMinutes(minutes))?.Cause);
+    }
+
+    [Fact]
+    public void Failed_download_is_explained_with_its_termination_message()
+    {
+        var pod = Pod(
+            "node-1",
+            $$"""
+            "initContainerStatuses": [{"name": "gitopskafka-download", {{Backoff}},
+              "lastState": {"terminated": {"exitCode": 1, "message": "cannot download plugin jdbc"} } }]
+            """
+        );
+
+        Assert.Equal(
+            "pod orders-0 cannot download plugin jdbc",
+            PodProblems.Find(pod, WithPvc("Bound"), Created)?.Cause
+        );
+    }
+
+    [Theory]
+    [InlineData("orders", "cannot download the JMX exporter", ", but pod orders-0 cannot download the JMX exporter")]
+    [InlineData("orders", "", "")]
+    [InlineData("payments", "cannot download the JMX exporter", "")]
+    public void Pod_that_started_without_a_download_is_reported(string cluster, string message, string clause)
+    {
+        var json = Pod(
+                "node-1",
+                $$"""
+                "initContainerStatuses": [{"name": "gitopskafka-download",
+                  "state": {"terminated": {"exitCode": 0, "message": "{{message}}"} } }]
+                """
+            )
+            .ToNode();
+        json["metadata"]!["labels"] = new JsonObject { [MetadataKeys.Cluster] = cluster };
+        var observed = ObservedState.Unknown.With(KubeObject.Of(ResourceType.Pods, json));
+
+        Assert.Equal(clause, PodProblems.DescribeSkippedDownload("streaming", "orders", observed));
     }
 
     private static KubeObject Pod(string? machine, string status)

@@ -1,22 +1,22 @@
 using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Controllers.Backups;
+namespace GitOpsKafka.Controllers.Runner;
 
 /// <summary>
 /// Reads the image of the installation from the worker's StatefulSet. Every installer and every image override ends up
 /// there, and all workers read the same value during an upgrade. Thread-safe.
 /// </summary>
-/// <param name="fallback">The image of a host that has no installation, such as the demo.</param>
 internal sealed class WorkerImageReader(
     IKubernetesApi kubernetes,
     InstallationNamespace installation,
+    IOptions<WorkerOptions> options,
     TimeProvider time,
-    ILogger<WorkerImageReader> logger,
-    WorkerImage? fallback = null
+    ILogger<WorkerImageReader> logger
 )
 {
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(30);
@@ -25,14 +25,14 @@ internal sealed class WorkerImageReader(
     private readonly MessageDeduplicator _failures = new(time);
     private volatile CachedImage? _cached;
 
-    /// <returns>The fallback if the StatefulSet is missing or may not be read, as outside Kubernetes.</returns>
+    /// <returns><see cref="WorkerOptions.Image"/> if the StatefulSet is missing or may not be read.</returns>
     /// <exception cref="KubernetesApiException">The API server did not respond.</exception>
     public async Task<WorkerImage?> ReadAsync(CancellationToken cancellationToken)
     {
         if (_cached is { } cached && time.GetElapsedTime(cached.ReadAt) < MaxAge)
             return cached.Image;
 
-        var image = fallback;
+        var image = options.Value.Image is { Length: > 0 } name ? new WorkerImage { Name = name } : null;
         try
         {
             if (await kubernetes.GetAsync(_key, cancellationToken) is { } statefulSet)
