@@ -177,7 +177,7 @@ public sealed class BackupTests
             async () =>
             {
                 Assert.StartsWith("False ImageUnknown", await _platform.ConditionAsync(BackupKey));
-                await _platform.InstallWorkerAsync(WorkerImage);
+                await _platform.InstallWorkerAsync(BackupPlatform.WorkerImage);
                 await _platform.WaitAsync(minutes: 1);
                 Assert.StartsWith(
                     "False SecretNotFound: Secret backup does not exist",

@@ -64,12 +64,12 @@ public sealed class DownloadImageTests
             brokers: {replicas: {{brokers}}, storage: {volumes: [{id: 0, size: {{size}} }]} }
             """;
 
-    private static string?[] ImagesOfBrokers(OperatedCluster cluster) =>
+    private static string[] ImagesOfBrokers(OperatedCluster cluster) =>
         [
             .. cluster
                 .All(ResourceType.Pods)
                 .Where(pod => pod.Key.Name.StartsWith("orders-brokers-", StringComparison.Ordinal))
-                .Select(pod => pod.At("spec", "initContainers").Items().Single().Text("image"))
+                .Select(pod => pod.At("spec", "initContainers").Items().Single().Text("image")!)
                 .Distinct(StringComparer.Ordinal),
         ];
 
