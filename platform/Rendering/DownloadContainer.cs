@@ -18,13 +18,13 @@ public static class DownloadContainer
     /// <summary>The variable that names a PEM file with additional CAs.</summary>
     public const string CaVariable = "SSL_CERT_FILE";
 
-    /// <summary>Stands for the image of the worker, which only the worker knows when it writes the pod template.</summary>
+    /// <summary>Stands for the image of the worker, which the worker inserts when it writes the template.</summary>
     internal const string UnresolvedImage = "gitopskafka";
 
     /// <summary>The key of the list of downloads in the ConfigMap.</summary>
     internal const string File = "downloads.json";
 
-    /// <summary>Kubernetes cannot resize an init container, so its CPU should not follow the main container's.</summary>
+    /// <summary>Kubernetes cannot resize an init container, so a larger request would outlast a resize.</summary>
     private static readonly ResourceQuantity MaxCpu = new("500m");
 
     internal static string RenderFile(IEnumerable<Download> downloads) =>

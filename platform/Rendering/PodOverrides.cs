@@ -39,7 +39,7 @@ internal static class PodOverrides
     private static void AddToPod(JsonObject pod, PodTemplate podTemplate)
     {
         AddToContainer(pod["containers"]![0]!.AsObject(), podTemplate, _ => true);
-        // The download needs the variables for its proxy and the volume with its CA. Other mounts could hide its program.
+        // The download needs only the volume with its CA, and another mount could hide its program.
         var caFile = podTemplate
             .ExtraEnv.LastOrDefault(variable => variable.Name == DownloadContainer.CaVariable)
             ?.Value;

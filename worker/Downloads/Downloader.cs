@@ -170,7 +170,7 @@ internal sealed class Downloader(Func<string, string?> variable, TextWriter log,
         }
     }
 
-    /// <summary>The file appears only when it is complete, because a JVM does not start with a truncated agent.</summary>
+    /// <summary>Writes the file atomically, because a JVM does not start with a truncated agent.</summary>
     private static async Task SaveAsync(Stream content, string path, CancellationToken cancellationToken)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);

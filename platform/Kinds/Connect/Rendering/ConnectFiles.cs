@@ -32,7 +32,7 @@ internal static class ConnectFiles
         return files;
     }
 
-    /// <summary>Returns the files that a worker downloads. Jars are numbered, because their URLs may have no name.</summary>
+    /// <summary>Returns the files that a worker downloads. Jars are numbered, because a URL may have no name.</summary>
     public static IEnumerable<Download> Downloads(ConnectIdentity identity)
     {
         var plugins =
