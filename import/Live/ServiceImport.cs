@@ -123,7 +123,10 @@ internal sealed class ServiceImport(ImportScope scope, TimeSpan timeout, TimePro
                 [
                     .. schema.References.Select(reference =>
                         imported.Contains((reference.Subject, reference.Version))
-                            ? reference with { Version = null }
+                            ? reference with
+                            {
+                                Version = null,
+                            }
                             : reference
                     ),
                 ],

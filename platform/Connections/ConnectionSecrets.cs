@@ -87,7 +87,9 @@ public sealed class ConnectionSecrets(Func<string, IReadOnlyDictionary<string, s
     {
         var data = readSecret(secret)
             ?? throw new ConnectionException(ConnectionFailure.SecretNotFound, $"Secret {secret} does not exist");
-        return data.GetValueOrDefault(key)?.TrimStart('\uFEFF').TrimEnd('\r', '\n') is { Length: > 0 } value ? value : null;
+        return data.GetValueOrDefault(key)?.TrimStart('\uFEFF').TrimEnd('\r', '\n') is { Length: > 0 } value
+            ? value
+            : null;
     }
 
     private TlsSettings? ResolveTls(KafkaConnectionSpec spec)

@@ -90,7 +90,10 @@ public static partial class RenderedScalars
     private static ILookup<string, Value> ReadOutput(byte[] output)
     {
         var values =
-            from root in YamlTree.Read("", output).Documents.SelectMany(ManifestLists.Flatten).OfType<ManifestNode.Map>()
+            from root in YamlTree
+                .Read("", output)
+                .Documents.SelectMany(ManifestLists.Flatten)
+                .OfType<ManifestNode.Map>()
             let kind = GroupOf(root) == ResourceKinds.Group ? ResourceKinds.Find(root.TextOf("kind") ?? "") : null
             where kind is not null
             from value in Walk(KindSchema.Of(kind).Manifest, ServerFields.Remove(root), FieldPath.Root, "")
@@ -120,7 +123,8 @@ public static partial class RenderedScalars
         return tree.Documents.Where(root => root is not ManifestNode.Scalar).SelectMany(ReadInput);
     }
 
-    private static string? GroupOf(ManifestNode root) => (root as ManifestNode.Map)?.TextOf("apiVersion")?.Split('/')[0];
+    private static string? GroupOf(ManifestNode root) =>
+        (root as ManifestNode.Map)?.TextOf("apiVersion")?.Split('/')[0];
 
     /// <summary>Returns the scalars in the fields that can hold text.</summary>
     private static IEnumerable<Value> Walk(SchemaNode? schema, ManifestNode node, FieldPath path, string key) =>
@@ -128,7 +132,7 @@ public static partial class RenderedScalars
         {
             (SchemaNode.Text or SchemaNode.Setting or SchemaNode.FreeForm, ManifestNode.Scalar scalar) =>
             [
-                new Value(schema, scalar, path, key),
+                new Value(schema!, scalar, path, key),
             ],
             (SchemaNode.List or SchemaNode.FreeForm, ManifestNode.Sequence list) => list.Items.SelectMany(
                 (item, index) => Walk((schema as SchemaNode.List)?.Items ?? schema, item, path.Index(index), key)

@@ -16,12 +16,14 @@ public sealed class SchemaQuery(ResourceViewQuery views, LiveResources resources
     private SchemaDetails Describe(Viewer viewer, Schema schema)
     {
         var others = resources.ChildrenOf<Schema>(viewer, schema.RegistryKey).ToList();
-        var references = schema.AsRecorded().Spec.References.Select(reference => new SchemaReferenceRow(
-            reference.Name,
-            reference.Subject,
-            reference.Version,
-            others.Find(other => other.SubjectName == reference.Subject)?.Key
-        ));
+        var references = schema
+            .AsRecorded()
+            .Spec.References.Select(reference => new SchemaReferenceRow(
+                reference.Name,
+                reference.Subject,
+                reference.Version,
+                others.Find(other => other.SubjectName == reference.Subject)?.Key
+            ));
         return new SchemaDetails(SchemaColumns.Of(schema), schema.Spec.Mode, schema.Spec.Schema, [.. references]);
     }
 }

@@ -180,7 +180,13 @@ internal sealed class GracefulRotator(
         var (stored, check) = (start.Stored, start.Check);
         var current = RotationNames.Rename(user, start.Replacement ?? RotationStep.CurrentNameOf(user, stored));
         var existing = check.IsOutdated && (start.IsRequested || check.MayRegenerate) ? null : start.Kept;
-        var (desired, wait) = await credentials.ResolveCredentialAsync(run, current, existing, access, cancellationToken);
+        var (desired, wait) = await credentials.ResolveCredentialAsync(
+            run,
+            current,
+            existing,
+            access,
+            cancellationToken
+        );
         if (wait is not null)
             return wait;
 

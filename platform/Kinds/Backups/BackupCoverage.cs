@@ -192,8 +192,7 @@ public static class BackupCoverage
     }
 
     private static bool IsNeverBackedUp(string topic) =>
-        SelectionRules.IsInternalTopic(topic)
-        || topic.StartsWith(DrillSettings.TopicPrefix, StringComparison.Ordinal);
+        SelectionRules.IsInternalTopic(topic) || topic.StartsWith(DrillSettings.TopicPrefix, StringComparison.Ordinal);
 
     private static List<string> SchemaTopicsOf(ResourceKey cluster, ObservedState observed) =>
         ChildrenOf<SchemaRegistry>(cluster, ResourceKinds.Registries, observed)

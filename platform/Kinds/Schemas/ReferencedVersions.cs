@@ -37,7 +37,8 @@ public static class ReferencedVersions
     }
 
     /// <summary>Returns a live schema with the versions that its status records.</summary>
-    public static Schema AsRecorded(this Schema live) => WithVersions(live, reference => Recorded(live.Status, reference));
+    public static Schema AsRecorded(this Schema live) =>
+        WithVersions(live, reference => Recorded(live.Status, reference));
 
     /// <summary>Returns the value of <see cref="SchemaStatus.References"/> for a resolved schema.</summary>
     public static IReadOnlyList<SchemaReference>? ToStatus(Schema schema) =>

@@ -108,7 +108,10 @@ public sealed class RewrittenValueTests : IDisposable
     {
         var error = await _repository.RejectedAsync();
 
-        Assert.Equal((file, line, "spec.config[start]", "YAML-21"), (error.File, error.Line, $"{error.Path}", error.RuleId));
+        Assert.Equal(
+            (file, line, "spec.config[start]", "YAML-21"),
+            (error.File, error.Line, $"{error.Path}", error.RuleId)
+        );
         Assert.Contains($"{file}:{line}:", (await _repository.ValidateAsync(".")).Text);
     }
 }

@@ -113,7 +113,10 @@ public sealed class SchemaReferenceTests : ServiceScenario
 
     private async Task CommitSchemasAsync(params string[] schemas)
     {
-        await CommitAsync([_key.Kind == Own ? Manifest(_key, "clusterRef: {name: orders}") : Service(_key), .. schemas]);
+        await CommitAsync([
+            _key.Kind == Own ? Manifest(_key, "clusterRef: {name: orders}") : Service(_key),
+            .. schemas,
+        ]);
         await Platform.WaitAsync(minutes: 3);
     }
 

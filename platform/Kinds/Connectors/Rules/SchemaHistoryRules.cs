@@ -41,7 +41,11 @@ internal static class SchemaHistoryRules
         ),
     ];
 
-    private static KafkaConnector? FindConnector(ResourceIndex<KafkaConnector> index, KafkaTopic topic, RuleInput input) =>
+    private static KafkaConnector? FindConnector(
+        ResourceIndex<KafkaConnector> index,
+        KafkaTopic topic,
+        RuleInput input
+    ) =>
         topic.TryClusterKey() is { Kind: KafkaCluster.KindName } key && !string.IsNullOrEmpty(topic.TopicName)
             ? input
                 .Related.FindByIndex(index, key.Namespace, topic.TopicName)

@@ -29,15 +29,16 @@ public sealed class InvalidPasswordTests
     [Theory]
     [InlineData(null)]
     [InlineData("5m")]
-    public void User_gets_its_first_password_after_the_Secret_is_corrected(string? gracePeriod) =>
-        _fixture.Run(RotationFixture.User(type: null), async () =>
+    public void New_user_gets_its_password_after_the_Secret_is_corrected(string? gracePeriod) =>
+        _fixture.Users.Run(async () =>
         {
             await ProvideAsync("pencil\n");
             await AssertInvalidAsync(User(gracePeriod));
+            Assert.Empty(await _fixture.NamesInKafkaAsync());
 
             await ProvideAsync("pencil");
             await _fixture.ApplyAsync(User(gracePeriod));
-            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync() with { Password = "pencil" }));
+            Assert.True(await _fixture.WorksAsync(new("checkout", "pencil")));
         });
 
     [Theory]

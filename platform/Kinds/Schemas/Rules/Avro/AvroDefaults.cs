@@ -25,7 +25,7 @@ internal sealed class AvroDefaults(AvroSchema schema)
         {
             AvroType.Primitive primitive => IsPrimitive(primitive.Name, value),
             AvroType.Enumeration enumeration => value.ValueKind == JsonValueKind.String
-                && enumeration.Symbols.Contains(value.GetString(), StringComparer.Ordinal),
+                && enumeration.Symbols.Contains(value.GetString()!, StringComparer.Ordinal),
             AvroType.Fixed => value.ValueKind == JsonValueKind.String,
             // Avro 1.12 accepts any branch, and earlier versions only the first.
             AvroType.Union union => union.Branches.Any(branch => Accepts(branch, value, depth + 1)),
