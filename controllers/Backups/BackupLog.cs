@@ -5,6 +5,6 @@ namespace GitOpsKafka.Controllers.Backups;
 
 internal static partial class BackupLog
 {
-    [LoggerMessage(2082, LogLevel.Error, "Deleted {ResourceKey}, but {Explanation}")]
+    [LoggerMessage(2172, LogLevel.Error, "Deleted {ResourceKey}, but {Explanation}")]
     public static partial void RestoreFenceRemains(this ILogger logger, ResourceKey resourceKey, string explanation);
 }

@@ -38,10 +38,10 @@ public sealed class ConnectTests(RealPlatform platform, ITestOutputHelper output
     {
         if (platform.SkipReason is not null || !platform.Cluster.IsLocal)
             return;
-        if (TestDependencies.WithNodes.JmxExporterJar is not { } jar)
+        if (TestDependencies.Current.JmxExporterJar is not { } jar)
             return;
         await ProductImage.LoadAsync(platform.Cluster);
-        var libs = Path.Combine(TestDependencies.WithNodes.Kafka(Version).Home, "libs");
+        var libs = Path.Combine(TestDependencies.Current.Kafka(Version).Home, "libs");
         var plugin = await File.ReadAllBytesAsync(Path.Combine(libs, $"connect-file-{Version}.jar"), None);
         var exporter = await File.ReadAllBytesAsync(jar, None);
         _server = new FileServer(plugin, platform.Cluster.Host, _ca.IssueServerCertificate(ConnectManifests.FileHost));
@@ -122,7 +122,7 @@ public sealed class ConnectTests(RealPlatform platform, ITestOutputHelper output
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);
         Skip.IfNot(platform.Cluster.IsLocal, $"The pods of {NodeCluster.KubeconfigVariable} cannot reach the plugin.");
-        Skip.If(_server is null, TestDependencies.WithNodes.JmxExporterSkipReason);
+        Skip.If(_server is null, TestDependencies.Current.JmxExporterSkipReason);
     }
 
     private string Archive(string cluster, string? user, string topic) =>

@@ -143,8 +143,8 @@ public sealed class VersionTests(RealPlatform platform, ITestOutputHelper output
             TestDependencies.Current.KafkaVersionSkipReason(version) is not null,
             TestDependencies.Current.KafkaVersionSkipReason(version)
         );
-        Skip.If(platform.Cluster.IsLocal && _exporter is null, TestDependencies.WithNodes.JmxExporterSkipReason);
-        await platform.Cluster.LoadKafkaImageAsync(TestDependencies.WithNodes.Kafka(version), None);
+        Skip.If(platform.Cluster.IsLocal && _exporter is null, TestDependencies.Current.JmxExporterSkipReason);
+        await platform.Cluster.LoadKafkaImageAsync(TestDependencies.Current.Kafka(version), None);
         await ProductImage.LoadAsync(platform.Cluster);
         await platform.Namespaces.CreateAsync(Namespace);
         var name = $"{quorum}-{version.Replace('.', '-')}";

@@ -43,7 +43,7 @@ internal sealed class CelServer : IAsyncDisposable
     /// <param name="manifests">The CRDs, and optionally the admission policies, as YAML.</param>
     public static async Task<CelServer> StartAsync(IEnumerable<string> manifests)
     {
-        var dependencies = TestDependencies.Current.Modern;
+        var dependencies = TestDependencies.Current;
         Skip.If(dependencies.ControlPlaneSkipReason is not null, dependencies.ControlPlaneSkipReason);
         var server = await ControlPlane.StartAsync(None, dependencies);
         try
