@@ -28,8 +28,8 @@ public sealed class BareApiServers : IAsyncLifetime
         var plane = await ControlPlane.StartAsync(default, dependencies);
         var options = Options.Create(new KubernetesApiOptions { Kubeconfig = plane.KubeconfigPath });
         _started[isModern] = (plane, new KubernetesHttpApi(options, TimeProvider.System, new Random(1)));
-        var crds = Path.Combine(Checkout.Root, "manifests", "crds");
-        await plane.Kubectl.GetAsync(default, "apply", "--server-side", "--filename", crds);
+        // The values that these tests generate from the schemas need not satisfy the rules.
+        (await plane.Kubectl.ApplyAsync(Cel.CelServer.CrdsWithoutRules, default)).EnsureSuccess();
         await plane.Kubectl.WaitForCrdsAsync(default);
         return _started[isModern];
     }

@@ -2,6 +2,8 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
@@ -36,6 +38,10 @@ internal sealed class CelServer : IAsyncDisposable
     private readonly ConcurrentDictionary<ResourceKey, string> _resourceVersions = new();
 
     private CelServer(ControlPlane server) => (_server, _client) = (server, server.CreateClient());
+
+    /// <summary>The CRDs with only their structural schemas, as YAML.</summary>
+    public static string CrdsWithoutRules =>
+        string.Concat(CrdFiles.Kinds.Select(kind => $"---\n{WithoutRules(CrdWriter.Define(kind).ToNode())}\n"));
 
     public Kubectl Kubectl => _server.Kubectl;
 
@@ -205,6 +211,14 @@ internal sealed class CelServer : IAsyncDisposable
             request.Content = new StringContent(patch, new MediaTypeHeaderValue("application/merge-patch+json"));
         using var response = await _server.Http.SendAsync(request, None);
         Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(None));
+    }
+
+    private static JsonNode? WithoutRules(JsonNode? node)
+    {
+        (node as JsonObject)?.Remove("x-kubernetes-validations");
+        foreach (var child in (node as JsonObject)?.Select(field => field.Value) ?? node as JsonArray ?? [])
+            WithoutRules(child);
+        return node;
     }
 
     private static JsonElement ToRequestBody(Resource resource, string? resourceVersion) =>

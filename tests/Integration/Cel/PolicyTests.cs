@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Planning;
@@ -123,9 +121,7 @@ public sealed class PolicyTests(ITestOutputHelper output)
             .Where(rule => !rule.SchemaConstraints.IsEmpty || !rule.PolicyConstraints.IsEmpty)
             .Select(rule => rule.Info.Id)
             .ToHashSet();
-        await using var server = await CelServer.StartAsync(
-            ResourceKinds.All.Select(kind => $"# {kind.Name}\n{WithoutRules(CrdWriter.Define(kind).ToNode())}\n")
-        );
+        await using var server = await CelServer.StartAsync([CelServer.CrdsWithoutRules]);
         var live = new List<(string RuleId, Resource Resource)>();
         foreach (var example in RuleCases.All.Where(example => ruleIds.Contains(example.Id)))
         {
@@ -157,14 +153,6 @@ public sealed class PolicyTests(ITestOutputHelper output)
         async Task<bool> IsRejectedAsync(Resource resource) =>
             await server.DryRunAsync(new(null, InNamespace("streaming", resource), NoRelatedResources.Instance))
                 is not null;
-
-        static JsonNode? WithoutRules(JsonNode? node)
-        {
-            (node as JsonObject)?.Remove("x-kubernetes-validations");
-            foreach (var child in (node as JsonObject)?.Select(field => field.Value) ?? node as JsonArray ?? [])
-                WithoutRules(child);
-            return node;
-        }
     }
 
     /// <summary>
