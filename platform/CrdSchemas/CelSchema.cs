@@ -24,12 +24,12 @@ internal static class CelSchema
                 // old value for an item of an atomic list.
                 if (
                     rule.Info.Moment == RuleMoment.State
-                    && (string?)scope["type"] is "object" or "array"
+                    && (string?)scope["type"] is "object"
                     && !constraint.Scope.EndsWith(']')
                 )
                 {
-                    var old = constraint.Expression.Replace("self", "oldSelf.value()", StringComparison.Ordinal);
-                    validation["rule"] = $"({constraint.Expression}) || oldSelf.hasValue() && !({old})";
+                    var old = constraint.MayHaveFailed.Replace("self", "oldSelf.value()", StringComparison.Ordinal);
+                    validation["rule"] = $"({constraint.Expression}) || oldSelf.hasValue() && {old}";
                     validation["optionalOldSelf"] = true;
                 }
 

@@ -25,6 +25,12 @@ internal sealed record CelConstraint(string Path, string Expression, FieldErrorT
     /// <summary>An expression for the value that the detail includes, or null if the detail is constant.</summary>
     public string? Value { get; init; }
 
+    /// <summary>
+    /// True for every old value that violates the rule, with <c>self</c> as that value. In a schema, it must not iterate
+    /// over a list, because the API server cannot estimate that cost for an old value.
+    /// </summary>
+    public string MayHaveFailed { get; init; } = $"!({Expression})";
+
     /// <summary>Returns the message with the rule id, and the name of the Kubernetes field that holds it.</summary>
     /// <param name="prefix">The text that the message starts with.</param>
     public (string Field, string Text) FormatMessage(string ruleId, string prefix = "") =>

@@ -833,10 +833,9 @@ spec:
                         x-kubernetes-list-map-keys:
                         - id
                         x-kubernetes-validations:
-                        - rule: "(self.all(volume, self.exists_one(other, other.id == volume.id))) || oldSelf.hasValue() && !(oldSelf.value().all(volume, oldSelf.value().exists_one(other, other.id == volume.id)))"
+                        - rule: self.all(volume, self.exists_one(other, other.id == volume.id))
                           message: each volume of a node needs its own id [KC-031]
                           reason: FieldValueInvalid
-                          optionalOldSelf: true
                   template:
                     description: Customizes the pods of the nodes. Values that the operator manages are rejected.
                     type: object
@@ -1337,10 +1336,9 @@ spec:
                         x-kubernetes-list-map-keys:
                         - id
                         x-kubernetes-validations:
-                        - rule: "(self.all(volume, self.exists_one(other, other.id == volume.id))) || oldSelf.hasValue() && !(oldSelf.value().all(volume, oldSelf.value().exists_one(other, other.id == volume.id)))"
+                        - rule: self.all(volume, self.exists_one(other, other.id == volume.id))
                           message: each volume of a node needs its own id [KC-031]
                           reason: FieldValueInvalid
-                          optionalOldSelf: true
                   template:
                     description: Customizes the pods of the nodes. Values that the operator manages are rejected.
                     type: object
@@ -2079,10 +2077,9 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-validations:
-                - rule: "(self.all(listener, self.exists_one(other, other.name.lowerAscii() == listener.name.lowerAscii()))) || oldSelf.hasValue() && !(oldSelf.value().all(listener, oldSelf.value().exists_one(other, other.name.lowerAscii() == listener.name.lowerAscii())))"
+                - rule: self.all(listener, self.exists_one(other, other.name.lowerAscii() == listener.name.lowerAscii()))
                   message: each listener needs its own name [KC-035]
                   reason: FieldValueInvalid
-                  optionalOldSelf: true
               metrics:
                 description: Configures Prometheus metrics for the nodes. Disabled by default.
                 type: object
@@ -3158,10 +3155,9 @@ spec:
                         x-kubernetes-list-map-keys:
                         - id
                         x-kubernetes-validations:
-                        - rule: "(self.all(volume, self.exists_one(other, other.id == volume.id))) || oldSelf.hasValue() && !(oldSelf.value().all(volume, oldSelf.value().exists_one(other, other.id == volume.id)))"
+                        - rule: self.all(volume, self.exists_one(other, other.id == volume.id))
                           message: each volume of a node needs its own id [KC-031]
                           reason: FieldValueInvalid
-                          optionalOldSelf: true
                   template:
                     description: Customizes the pods of the nodes. Values that the operator manages are rejected.
                     type: object
@@ -3414,12 +3410,12 @@ spec:
             - brokers
             - version
             x-kubernetes-validations:
-            - rule: "(self.brokers.replicas >= 1 || has(self.brokerPools) && self.brokerPools.exists(p, p.replicas > 0)) || oldSelf.hasValue() && !(oldSelf.value().brokers.replicas >= 1 || has(oldSelf.value().brokerPools) && oldSelf.value().brokerPools.exists(p, p.replicas > 0))"
+            - rule: "(self.brokers.replicas >= 1 || has(self.brokerPools) && self.brokerPools.exists(p, p.replicas > 0)) || oldSelf.hasValue() && oldSelf.value().brokers.replicas < 1"
               message: at least one broker [KC-003]
               reason: FieldValueRequired
               fieldPath: .brokers.replicas
               optionalOldSelf: true
-            - rule: "(!has(self.metrics) || !self.metrics.jmxExporter || !has(self.listeners) || self.listeners.all(listener, listener.name.lowerAscii() != 'metrics')) || oldSelf.hasValue() && !(!has(oldSelf.value().metrics) || !oldSelf.value().metrics.jmxExporter || !has(oldSelf.value().listeners) || oldSelf.value().listeners.all(listener, listener.name.lowerAscii() != 'metrics'))"
+            - rule: "(!has(self.metrics) || !self.metrics.jmxExporter || !has(self.listeners) || self.listeners.all(listener, listener.name.lowerAscii() != 'metrics')) || oldSelf.hasValue() && has(oldSelf.value().metrics) && oldSelf.value().metrics.jmxExporter"
               message: "\"metrics\" is reserved for the metrics port; choose another name, or remove spec.metrics.jmxExporter [KC-035]"
               reason: FieldValueForbidden
               fieldPath: .listeners

@@ -47,6 +47,7 @@ internal static class ListenerRules
                 )
                 {
                     Scope = "spec",
+                    MayHaveFailed = "has(self.metrics) && self.metrics.jmxExporter",
                 },
                 // The type is not Duplicate, because the API server omits the message of that type.
                 new CelConstraint(

@@ -66,6 +66,7 @@ internal static class QuorumRules
                 )
                 {
                     Scope = "spec",
+                    MayHaveFailed = "self.brokers.replicas < 1",
                 },
                 .. NodeGroup
                     .RolePaths.Skip(1)
