@@ -204,7 +204,7 @@ public sealed class ResizeTests
         });
 
     private static string Spec(string resources) =>
-        $"controllers: {{replicas: 1}}, brokers: {{replicas: 3, resources: {{{resources}}} }}";
+        $"controllers: {{replicas: 3}}, brokers: {{replicas: 3, resources: {{{resources}}} }}";
 
     private static IEnumerable<string?> BrokerCpus(OperatedCluster cluster) =>
         Enumerable.Range(0, 3).Select(ordinal => CpuOf(cluster.Pod($"brokers-{ordinal}")!));
