@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rendering;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 
@@ -33,7 +32,6 @@ internal static class GoldenFiles
         ZooKeeperConfig.File,
         ConnectSettings.File,
         BackupRenderer.JobFile,
-        DownloadContainer.File,
     ];
 
     /// <summary>Asserts that the objects match their golden files.</summary>
