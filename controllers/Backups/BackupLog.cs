@@ -7,12 +7,12 @@ namespace GitOpsKafka.Controllers.Backups;
 internal static partial class BackupLog
 {
     [LoggerMessage(
-        2081,
+        2171,
         LogLevel.Warning,
         "Failed to read the worker's image from {StatefulSet}; backup pods keep their image"
     )]
     public static partial void WorkerImageUnreadable(this ILogger logger, Exception exception, ObjectKey statefulSet);
 
-    [LoggerMessage(2082, LogLevel.Error, "Deleted {ResourceKey}, but {Explanation}")]
+    [LoggerMessage(2172, LogLevel.Error, "Deleted {ResourceKey}, but {Explanation}")]
     public static partial void RestoreFenceRemains(this ILogger logger, ResourceKey resourceKey, string explanation);
 }

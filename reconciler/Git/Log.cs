@@ -4,7 +4,7 @@ namespace GitOpsKafka.Reconciler.Git;
 internal static partial class Log
 {
     [LoggerMessage(
-        1000,
+        1040,
         LogLevel.Information,
         "{Repository}: read commit {Commit} of {Branch}, sequence {Sequence}: "
             + "{FileCount} manifest files, {ParsedCount} not cached, in {ElapsedMs} ms"
@@ -21,17 +21,17 @@ internal static partial class Log
     );
 
     [LoggerMessage(
-        1001,
+        1041,
         LogLevel.Warning,
         "{Repository}: the local copy in {Directory} was unusable ({Problem}) and was recreated"
     )]
     public static partial void CopyDiscarded(this ILogger logger, string repository, string directory, string problem);
 
-    [LoggerMessage(1003, LogLevel.Debug, "{Repository}: {Branch} is still at {Commit}")]
+    [LoggerMessage(1043, LogLevel.Debug, "{Repository}: {Branch} is still at {Commit}")]
     public static partial void CommitUnchanged(this ILogger logger, string repository, string branch, string commit);
 
     [LoggerMessage(
-        1004,
+        1044,
         LogLevel.Warning,
         "{Repository}: failed to remove the local copy in {Directory}, which is no longer used: {Problem}"
     )]

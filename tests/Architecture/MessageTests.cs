@@ -21,16 +21,8 @@ public sealed class MessageTests
     [Fact]
     public void No_code_reads_our_own_messages()
     {
-        var modules = Directory
-            .GetFiles(AppContext.BaseDirectory, "*.dll")
-            .Where(path => Path.GetFileName(path).StartsWith("GitOpsKafka", StringComparison.OrdinalIgnoreCase))
-            .Where(path => !Path.GetFileName(path).Contains(".Test", StringComparison.Ordinal))
-            .Select(ModuleDefinition.ReadModule)
-            .ToList();
+        var readers = ProductModules.Read(types => MessageReaders.Find(types));
 
-        var readers = MessageReaders.Find(modules.SelectMany(module => module.Types));
-
-        modules.ForEach(module => module.Dispose());
         Assert.True(readers.SequenceEqual(Exceptions), $"These types read a message: {string.Join(", ", readers)}");
     }
 
