@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Kinds.Backups.Rules;
 using GitOpsKafka.Platform.Kinds.Backups.Status;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
@@ -192,8 +192,7 @@ public static class BackupCoverage
     }
 
     private static bool IsNeverBackedUp(string topic) =>
-        topic is "__consumer_offsets" or "__transaction_state" or "__share_group_state" or CanaryTopic.Name
-        || topic.StartsWith(DrillSettings.TopicPrefix, StringComparison.Ordinal);
+        SelectionRules.IsInternalTopic(topic) || topic.StartsWith(DrillSettings.TopicPrefix, StringComparison.Ordinal);
 
     private static List<string> SchemaTopicsOf(ResourceKey cluster, ObservedState observed) =>
         ChildrenOf<SchemaRegistry>(cluster, ResourceKinds.Registries, observed)

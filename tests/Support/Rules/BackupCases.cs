@@ -283,6 +283,13 @@ internal static class BackupCases
             ),
             Denies(
                 "KB-11",
+                Create(Including("__remote_log_metadata")),
+                "spec.topics.include[0]: Invalid value: \"__remote_log_metadata\": is an internal topic of Kafka, "
+                    + "which is never copied; spec.groups selects consumer offsets",
+                Create(Including("remote_log_metadata"))
+            ),
+            Denies(
+                "KB-11",
                 Create(Including("__consumer_offsets")),
                 "spec.topics.include[0]: Invalid value: \"__consumer_offsets\": is an internal topic of Kafka, "
                     + "which is never copied; spec.groups selects consumer offsets",

@@ -34,6 +34,7 @@ internal static class SelectionRules
                 or "__transaction_state"
                 or "__share_group_state"
                 or "__cluster_metadata"
+                or "__remote_log_metadata"
                 or CanaryTopic.Name;
 
     private static IEnumerable<Finding> Check(Resource resource, RuleInput input)
