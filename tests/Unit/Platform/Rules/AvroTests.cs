@@ -93,6 +93,14 @@ public sealed class AvroTests
         "has a type whose name is missing or invalid; use letters, digits and underscores"
     )]
     [InlineData("{\"type\":\"enum\",\"name\":\"State\"}", "\"State\": has no symbols")]
+    [InlineData(
+        """{"type":"enum","name":"State","symbols":["NEW"],"default":"OLD"}""",
+        "\"State\": has a default that is not one of its symbols"
+    )]
+    [InlineData(
+        """{"type":"record","name":"R","fields":[{"name":"x","default":"B","type":{"type":"enum","name":"E","symbols":["A"]}}]}""",
+        "\"R.x\": the default is not of the type E; correct or remove it"
+    )]
     [InlineData("{\"type\":\"fixed\",\"name\":\"Hash\"}", "\"Hash\": has no size")]
     [InlineData(
         "[{\"type\":\"fixed\",\"name\":\"Hash\",\"size\":16},{\"type\":\"fixed\",\"name\":\"Hash\",\"size\":32}]",
@@ -107,7 +115,7 @@ public sealed class AvroTests
     {
         var schema = AvroReader.Read(text);
 
-        Assert.Equal([problem], schema.Problems.Concat(schema.UndefinedNames));
+        Assert.Equal([problem], schema.Problems.Concat(schema.UndefinedNames).Concat(schema.InvalidDefaults));
     }
 
     [Theory]

@@ -207,12 +207,10 @@ internal sealed class AvroReader
     {
         if (!json.TryGetProperty("symbols", out var symbols) || symbols.ValueKind != JsonValueKind.Array)
             AddProblem(name, "has no symbols");
-        return new AvroType.Enumeration(
-            name,
-            aliases,
-            GetStrings(json, "symbols"),
-            json.TryGetProperty("default", out _)
-        );
+        var names = GetStrings(json, "symbols");
+        if (json.Text("default") is { } fallback && !names.Contains(fallback, StringComparer.Ordinal))
+            AddProblem(name, "has a default that is not one of its symbols");
+        return new AvroType.Enumeration(name, aliases, names, json.TryGetProperty("default", out _));
     }
 
     private AvroType.Fixed ReadFixed(JsonElement json, string name, ImmutableArray<string> aliases)
