@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
@@ -33,7 +34,23 @@ public static class ConnectorConfig
     /// considered.
     /// </summary>
     public static bool IsApplied(KafkaConnector connector, ConnectorView view) =>
-        ChangedKeys(connector, view).IsEmpty && (view.TargetState ?? connector.Spec.State) == connector.Spec.State;
+        ChangedKeys(connector, Unmask(connector, view)).IsEmpty
+        && (view.TargetState ?? connector.Spec.State) == connector.Spec.State;
+
+    /// <summary>
+    /// Returns the view with the declared values in place of the masks that an external cluster reports. Such a value
+    /// is unknown, and would otherwise differ after every write.
+    /// </summary>
+    internal static ConnectorView Unmask(KafkaConnector connector, ConnectorView view)
+    {
+        if (!connector.Policy.HasLimitedAccess)
+            return view;
+        var masked = Of(connector)
+            .Where(setting =>
+                view.Config.TryGetValue(setting.Key, out var value) && MaskedValues.IsMask(setting.Key, value)
+            );
+        return view with { Config = view.Config.SetItems(masked) };
+    }
 
     /// <summary>Returns the names of the differing settings, sorted. Preserved settings never differ.</summary>
     internal static ImmutableArray<string> ChangedKeys(KafkaConnector connector, ConnectorView view)

@@ -30,11 +30,14 @@ internal static class ConnectorPlanning
         )
             return policy.Plan(difference, Comparison.Unknown with { Exclusion = foreign });
         var view = connectors.GetValueOrDefault(connector.ConnectorName);
+        var offsets = policy.IsReadOnly ? null : OffsetRequests.FindDue(connector, difference.Live, observed);
+        // A change of the manifest writes the masked values, because it may have changed them.
+        if (view is not null && (policy.IsReadOnly || offsets is not null || IsSettled(difference)))
+            view = ConnectorConfig.Unmask(connector, view);
         if (policy.IsReadOnly)
             return policy.Plan(difference, Observe(difference, connector, view));
 
         var restartRequest = ConnectorRestarts.FindDue(difference.Desired, observed)?.Key.Request;
-        var offsets = OffsetRequests.FindDue(connector, difference.Live, observed);
         ImmutableArray<Effect> effects = offsets is null
             ? [.. PlanEffects(difference, connector, view, restartRequest)]
             : [.. PlanOffsetChange(difference, connector, view, offsets)];

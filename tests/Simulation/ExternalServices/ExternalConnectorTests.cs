@@ -79,6 +79,22 @@ public sealed class ExternalConnectorTests : ServiceScenario
         });
 
     [Fact]
+    public void Masked_value_of_a_declared_key_is_no_drift_but_its_edit_is_written() =>
+        Platform.Run(async () =>
+        {
+            await WriteDirectlyAsync("orders");
+            await CommitAsync(Service(Legacy), Connector(Export, Preserved));
+
+            await WriteDirectlyAsync("••••••••");
+            await Platform.WaitAsync(minutes: 3);
+            Assert.Empty(EventsOf<PlatformEvent.DriftDetected>(Export));
+            await AssertReasonAsync(Export, "Ready", "ConnectorReady");
+
+            await CommitAsync(Service(Legacy), Connector(Export, Preserved, table: "loans"));
+            Assert.Equal("loans", (await FindAsync(Export))!.Config["table"]);
+        });
+
+    [Fact]
     public void Observe_reports_drift_and_neither_restarts_nor_deletes() =>
         Platform.Run(async () =>
         {

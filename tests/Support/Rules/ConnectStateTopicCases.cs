@@ -35,6 +35,19 @@ internal static class ConnectStateTopicCases
             Create(Orders.Named("etl-offsets"), Etl.InCluster("dev"))
         ),
         Denies(
+            "CN-32",
+            Create(Compacted.Named("state"), Etl.Set(("config.storage.topic", "state"))),
+            $"spec.partitions: Forbidden: must be 1, {StoresState} \"state\"",
+            Create(Compacted.Named("state"), Etl.Set(("offset.storage.topic", "state")))
+        ),
+        Denies(
+            "CT-18",
+            Create(Orders.Named("state"), OrdersIn.Set(("offsets.storage.topic", "state")), Etl),
+            "spec.config[cleanup.policy]: Forbidden: must be compact, because KafkaConnector orders-in stores its "
+                + "offsets in topic \"state\"",
+            Create(Compacted.Named("state"), OrdersIn.Set(("offsets.storage.topic", "state")), Etl)
+        ),
+        Denies(
             "CT-17",
             Create(Orders.Named("history").Partitions(1), Debezium, Etl),
             $"spec.config[retention.ms]: Forbidden: must be -1, {StoresHistory}",

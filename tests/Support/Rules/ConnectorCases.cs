@@ -85,6 +85,13 @@ internal static class ConnectorCases
             "spec.config[topics]: Required value: a sink connector must set either topics or topics.regex",
             Create(OrdersOut.WithOnlyConfig().WithClass("JdbcSource"))
         ),
+        Warns(
+            "CT-04",
+            Create(OrdersIn.Set(("vendor.field", "••••••••"))),
+            "spec.config[vendor.field]: looks like the mask of a secret, and would replace that secret; "
+                + "use a config provider reference",
+            Create(OrdersIn.Set(("transforms.hide.replacement", "********")))
+        ),
         Denies(
             "CT-04",
             Create(OrdersIn.Set(("database.password", "hunter2"))),

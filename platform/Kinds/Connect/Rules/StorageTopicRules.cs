@@ -29,7 +29,7 @@ internal static class StorageTopicRules
         var uses =
             from connect in input.Related.OfKind<KafkaConnect>(key.Namespace)
             where connect.Spec.ClusterRef?.Name == key.Name
-            from storage in StorageTopic.Of(connect.Spec, connect.GroupId)
+            from storage in IntendedTopics(connect)
             where storage.Name == topic.TopicName
             select (connect.Metadata.Name, storage.IsForConfig);
         foreach (var (connect, isForConfig) in uses)
@@ -41,5 +41,21 @@ internal static class StorageTopicRules
             if (!CleanupPolicy.IncludesCompact(topic, cluster) || CleanupPolicy.IncludesDelete(topic, cluster))
                 yield return Finding.Forbidden(Settings.Path(CleanupPolicy.Key), $"must be compact, {reason}");
         }
+    }
+
+    /// <summary>
+    /// Includes the names that <c>spec.config</c> sets as a worker's properties file does. CN-04 tells the author to
+    /// move them to their fields, and the author should see all errors at once.
+    /// </summary>
+    private static IEnumerable<StorageTopic> IntendedTopics(KafkaConnect connect)
+    {
+        var (spec, config) = (connect.Spec, new Settings(connect.Spec.Config));
+        var intended = spec with
+        {
+            ConfigStorageTopic = spec.ConfigStorageTopic ?? config.Text("config.storage.topic"),
+            OffsetStorageTopic = spec.OffsetStorageTopic ?? config.Text("offset.storage.topic"),
+            StatusStorageTopic = spec.StatusStorageTopic ?? config.Text("status.storage.topic"),
+        };
+        return StorageTopic.Of(intended, spec.GroupId ?? config.Text("group.id") ?? connect.GroupId);
     }
 }

@@ -22,6 +22,7 @@ internal static class ConnectorSecretRules
             "Anyone who can read the manifest or the audit log, or reach the Connect REST API, would see the secret.",
             (connector, _) =>
                 CheckConfigHasNoSecrets(connector.Spec.Config, connector.Policy.MountsSecrets ? Remedy : ExternalRemedy)
+                    .Concat(CheckConfigHasNoMasks(connector.Spec.Config))
         ),
         Rule.State<KafkaConnect>(
             "CN-12",
@@ -49,6 +50,18 @@ internal static class ConnectorSecretRules
             yield return LiteralSecrets.IsCertain(name, value.Text) ? finding : finding.AsWarning();
         }
     }
+
+    /// <summary>Only warns, because a transform can have such a text as its real value.</summary>
+    private static IEnumerable<Finding> CheckConfigHasNoMasks(IReadOnlyDictionary<string, ConfigValue> config) =>
+        from setting in config
+        let text = setting.Value?.Text ?? ""
+        where MaskedValues.IsMask(setting.Key, text) && !LiteralSecrets.IsLikely(setting.Key, text)
+        select Finding
+            .FieldRemark(
+                Settings.Path(setting.Key),
+                "looks like the mask of a secret, and would replace that secret; use a config provider reference"
+            )
+            .AsWarning();
 
     private static IEnumerable<Finding> CheckPluginUrlsHaveNoSecrets(IReadOnlyList<FetchedPlugin>? plugins) =>
         from plugin in (plugins ?? []).Index()

@@ -6,7 +6,7 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
 
-/// <summary>CT-17: validates a KafkaTopic that declares the schema history of a Debezium connector.</summary>
+/// <summary>CT-17 and CT-18: validates a KafkaTopic in which a connector stores its schema history or its offsets.</summary>
 internal static class SchemaHistoryRules
 {
     /// <summary>Five years, which Debezium's own check of the topic accepts.</summary>
@@ -19,6 +19,10 @@ internal static class SchemaHistoryRules
         ?? ""
     );
 
+    private static readonly ResourceIndex<KafkaConnector> ByOffsetsTopic = new(connector =>
+        connector.Settings().Text("offsets.storage.topic") ?? ""
+    );
+
     public static IEnumerable<Rule> All { get; } =
     [
         Rule.State<KafkaTopic>(
@@ -28,17 +32,43 @@ internal static class SchemaHistoryRules
             "The connector reads the whole history in order at each start, and cannot continue without it.",
             CheckTopic
         ),
+        Rule.State<KafkaTopic>(
+            "CT-18",
+            Severity.Deny,
+            "The offsets topic of a source connector is compacted",
+            "With the delete policy, the offsets would expire, and the connector would read its source again.",
+            CheckOffsetsTopic
+        ),
     ];
+
+    private static KafkaConnector? FindConnector(
+        ResourceIndex<KafkaConnector> index,
+        KafkaTopic topic,
+        RuleInput input
+    ) =>
+        topic.TryClusterKey() is { Kind: KafkaCluster.KindName } key && !string.IsNullOrEmpty(topic.TopicName)
+            ? input
+                .Related.FindByIndex(index, key.Namespace, topic.TopicName)
+                .FirstOrDefault(other => input.Related.ConnectOf(other)?.Spec.ClusterRef?.Name == key.Name)
+            : null;
+
+    private static IEnumerable<Finding> CheckOffsetsTopic(KafkaTopic topic, RuleInput input)
+    {
+        if (FindConnector(ByOffsetsTopic, topic, input) is not { } connector)
+            yield break;
+
+        var cluster = input.Related.ClusterOf(topic);
+        if (!CleanupPolicy.IncludesCompact(topic, cluster) || CleanupPolicy.IncludesDelete(topic, cluster))
+            yield return Finding.Forbidden(
+                Settings.Path(CleanupPolicy.Key),
+                $"must be compact, because KafkaConnector {connector.Metadata.Name} stores its offsets in topic "
+                    + Print.Value(topic.TopicName)
+            );
+    }
 
     private static IEnumerable<Finding> CheckTopic(KafkaTopic topic, RuleInput input)
     {
-        if (topic.TryClusterKey() is not { Kind: KafkaCluster.KindName } key || string.IsNullOrEmpty(topic.TopicName))
-            yield break;
-
-        var connector = input
-            .Related.FindByIndex(ByHistoryTopic, key.Namespace, topic.TopicName)
-            .FirstOrDefault(other => input.Related.ConnectOf(other)?.Spec.ClusterRef?.Name == key.Name);
-        if (connector is null)
+        if (FindConnector(ByHistoryTopic, topic, input) is not { } connector)
             yield break;
 
         var cluster = input.Related.ClusterOf(topic);
