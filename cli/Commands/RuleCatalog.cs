@@ -105,7 +105,7 @@ internal static class RuleCatalog
             ),
             Error(
                 YamlRules.Unquoted,
-                "Values that kubectl would rewrite are quoted",
+                "Values that kubectl, Kustomize or Helm would rewrite are quoted",
                 "Without quotes, off becomes false, 1.10 becomes 1.1, and 0123 becomes 83."
             ),
             Error(

@@ -39,6 +39,9 @@ public abstract class ManifestNode
         /// </summary>
         public string? RawText { get; } = kind != ScalarKind.Null && rawText != text ? rawText : null;
 
+        /// <summary>Whether the YAML file has the value without quotes and without a tag.</summary>
+        internal bool IsPlain { get; } = rawText is not null;
+
         internal override long CharacterCount => (RawText ?? Text).Length;
 
         public override void WriteTo(Utf8JsonWriter json)

@@ -46,7 +46,7 @@ public static class YamlRules
     /// <summary>A warning: SOPS has encrypted a document that may be a GitOpsKafka resource.</summary>
     public const string Encrypted = "YAML-20";
 
-    /// <summary>A value or key must be quoted, because kubectl would rewrite it.</summary>
+    /// <summary>A value or key must be quoted, because kubectl, Kustomize or Helm would rewrite it.</summary>
     public const string Unquoted = "YAML-21";
 
     /// <summary>The last entry of a truncated list of errors.</summary>

@@ -22,7 +22,7 @@ internal sealed class SourceReader(GitSourceOptions options, ManifestReading rea
         List<ManifestError> errors = [.. trees.SelectMany(tree => tree.Errors)];
         var selection = RenderSelection.Of(trees, options);
         var renders = isTrusted ? _renderer.Render(selection.Jobs, cancellationToken) : [];
-        errors.AddRange(renders.SelectMany(render => render.Result.Errors));
+        errors.AddRange(renders.SelectMany(render => render.Result.Errors.Concat(render.Result.Rewritten)));
 
         var sources = selection
             .PlainFiles.Select(ManifestSource.Of)

@@ -21,7 +21,7 @@ internal sealed class RenderJob(string tool, RepositoryEntry marker, GitSourceOp
     /// </summary>
     public const string RepositoryFolder = "repository";
 
-    private const int MaxErrors = 100;
+    public const int MaxErrors = 100;
 
     private readonly SortedDictionary<string, StagedFile> _files = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string> _links = new(StringComparer.Ordinal);
@@ -126,7 +126,7 @@ internal sealed class RenderJob(string tool, RepositoryEntry marker, GitSourceOp
             _errors.Add(error);
     }
 
-    /// <summary>Returns a hash of everything that determines the output; null for files on disk.</summary>
+    /// <summary>Returns a hash of everything that determines the result; null for files on disk.</summary>
     public string? Fingerprint()
     {
         if (marker.Id is null)
@@ -136,6 +136,8 @@ internal sealed class RenderJob(string tool, RepositoryEntry marker, GitSourceOp
             tool,
             .. Arguments,
             .. _files.Select(file => $"{file.Key}\0{file.Value.Id}"),
+            // A kustomization is staged in a normal form, but errors refer to its own text.
+            .. Inputs.Values.Select(file => file.Id),
             .. _links.Select(link => $"{link.Key}\0{link.Value}"),
         ];
         return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', parts))));

@@ -8,6 +8,9 @@ namespace GitOpsKafka.Reconciler.Rendering;
 /// </param>
 internal sealed record RenderResult(byte[] Output, IReadOnlyList<ManifestError> Errors, bool IsRetryable = false)
 {
+    /// <summary>The errors at the values in the input that the tool has rewritten. The output is still parsed.</summary>
+    public IReadOnlyList<ManifestError> Rewritten { get; init; } = [];
+
     /// <summary>Identifies this output in the parser's cache. A chart can render the same input differently.</summary>
     public string Id { get; } = Guid.NewGuid().ToString();
 }

@@ -28,7 +28,10 @@ internal sealed class RenderedFolder(RenderJob job, RenderResult result)
     public static ManifestError Locate(ManifestError error, IEnumerable<RenderedFolder> renders)
     {
         var render = renders.FirstOrDefault(render => render.Name == error.File && render.Result.Errors.Count == 0);
-        return render is null || error.Line == 0 ? error : render.Locate(error);
+        // A kustomization has the name of its output.
+        return render is null || error.Line == 0 || render.Result.Rewritten.Contains(error)
+            ? error
+            : render.Locate(error);
     }
 
     /// <summary>Reads the files that locating an error needs, so that the repository can be closed.</summary>

@@ -1,6 +1,8 @@
 using System.ComponentModel;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Adapters.Tracing;
+using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Reconciler.Rendering;
@@ -130,10 +132,20 @@ internal sealed partial class Renderer(GitSourceOptions options)
         }
 
         if (exit.Code == 0)
-            return new RenderResult(exit.Output, []);
+            return new RenderResult(exit.Output, []) { Rewritten = FindRewritten(job, exit.Output) };
         // Exit codes above 128 mean that a signal ended the tool, for example from the out-of-memory killer.
         var message = $"{command} failed with exit code {exit.Code}: {Clean(exit.Error, job, folder)}";
         return Failed(job, GitRule.RenderFailed, message, isRetryable: exit.Code > 128);
+    }
+
+    private static List<ManifestError> FindRewritten(RenderJob job, byte[] output)
+    {
+        var inputs = job
+            .Inputs.Values.Where(file => ManifestTree.IsYaml(file.Name) || RenderMarker.IsMarkerName(file.Name))
+            .UnionBy(job.Manifests, file => file.Path)
+            .SelectMany(file => RenderMarker.Parse(file).Documents.Select(root => (file.DisplayPath, root)));
+        var errors = RenderedScalars.FindRewritten(inputs, output, job.RunsHelm || job.Tool == RenderJob.Helm);
+        return [.. errors.Take(RenderJob.MaxErrors)];
     }
 
     /// <summary>Returns a tool's message on one line, with repository paths and without secret values.</summary>
