@@ -73,7 +73,7 @@ internal sealed class CredentialReconciler(
 
         async Task<Awaited<CredentialInfo?>> ProvisionFromAsync(KubeObject? secret)
         {
-            var (choice, wait) = await ChooseAsync(user, secret, access, cancellationToken);
+            var (choice, wait) = await ChooseAsync(run, user, secret, access, cancellationToken);
             if (wait is not null)
                 return wait;
             var check = inKafka.AreNewerThan(user, choice.Stored)
@@ -185,6 +185,7 @@ internal sealed class CredentialReconciler(
 
     /// <param name="secret">The user's Secret; null if it does not exist.</param>
     private async Task<Awaited<Choice>> ChooseAsync(
+        UserRun run,
         KafkaUser user,
         KubeObject? secret,
         ClientAccess access,
@@ -209,6 +210,7 @@ internal sealed class CredentialReconciler(
         var mustRotate =
             (isRequested && !isDeferred) || RotationSecrets.HasCertificateOfAnotherName(user, previousSecret);
         var (credential, wait) = await ResolveCredentialAsync(
+            run,
             user,
             mustRotate ? null : stored,
             access,
@@ -325,6 +327,7 @@ internal sealed class CredentialReconciler(
     /// a certificate is due for renewal.
     /// </summary>
     public async Task<Awaited<UserCredential>> ResolveCredentialAsync(
+        UserRun run,
         KafkaUser user,
         UserCredential? existing,
         ClientAccess access,
@@ -346,11 +349,45 @@ internal sealed class CredentialReconciler(
             return new(existing ?? new UserCredential.WithPassword(Password.Create()));
         var passwordSecret = await kubernetes.GetAsync(UserSecrets.KeyOf(user, reference.Name), cancellationToken);
         if (SecretText.Read(passwordSecret, reference.Key) is { Length: > 0 } text)
-            return new(new UserCredential.WithPassword(new Password(text)));
+            return CheckProvided(run, user, new Password(text), (existing as UserCredential.WithPassword)?.Password);
         return new StepResult.Requeue(
             "PasswordNotFound",
             $"the password of {user.Key} was not found in key {reference.Key} of Secret {reference.Name}"
         );
+    }
+
+    /// <summary>
+    /// Selects the password to use if clients could not log in with the provided one. Only a new user waits, because
+    /// the change of a live user may revoke access.
+    /// </summary>
+    /// <param name="current">The password in the user's Secret; null if there is none, or if it must be replaced.</param>
+    private static Awaited<UserCredential> CheckProvided(
+        UserRun run,
+        KafkaUser user,
+        Password provided,
+        Password? current
+    )
+    {
+        run.PasswordProblem = null;
+        if (ScramCredentials.FindPasswordProblem(provided) is not { } problem)
+            return new(new UserCredential.WithPassword(provided));
+
+        var reference = user.Spec.Authentication!.Password!.SecretKeyRef;
+        var message =
+            $"the password in key {reference.Key} of Secret {reference.Name} {problem}, so most clients could not log "
+            + "in; store only the password, for example with kubectl create secret --from-literal";
+        if (current is null && user.Status?.UserName is null)
+            return new StepResult.Requeue(ScramCredentials.CredentialInvalid, message);
+
+        // A user that is ready with this password may have clients that send it unchanged.
+        var wasAccepted =
+            current?.Reveal() == provided.Reveal()
+            && !run.HasChosen(provided)
+            && user.Status?.Conditions.Any(condition => condition.Reason == ScramCredentials.CredentialInvalid) != true;
+        run.PasswordProblem = wasAccepted ? null : message;
+        // A rotation revokes the current password, which may have leaked.
+        var mustReplace = current is null || PasswordVerifier.IsRotationRequested(user);
+        return new(new UserCredential.WithPassword(mustReplace ? provided : current!));
     }
 
     /// <inheritdoc cref="UserCertificates.KeepOrIssue"/>

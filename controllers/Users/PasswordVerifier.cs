@@ -283,7 +283,7 @@ internal sealed class PasswordVerifier(
         return new PasswordCheck(MaySet: false, Wait: wait);
     }
 
-    private static bool IsRotationRequested(KafkaUser user) =>
+    public static bool IsRotationRequested(KafkaUser user) =>
         user.FindRotationValue() is { } request && request != user.Status?.Rotation;
 
     private static string HashOf(Password password) =>

@@ -24,7 +24,7 @@ internal sealed class TakeoverGuard(
 {
     /// <returns>The result of the step; null if the change may write to Kafka.</returns>
     public async Task<StepResult?> CheckAsync(
-        ChangeRun run,
+        UserRun run,
         Change change,
         ObservedState observed,
         ClientAccess access,
@@ -50,7 +50,7 @@ internal sealed class TakeoverGuard(
         var hazards = UserTakeovers.Find(user, applied, observed, keepsPassword).ToList();
         if (hazards.Count > 0 && !keepsPassword && user.Spec.Authentication?.Password is not null)
         {
-            var (provided, wait) = await credentials.ResolveCredentialAsync(user, null, access, cancellationToken);
+            var (provided, wait) = await credentials.ResolveCredentialAsync(run, user, null, access, cancellationToken);
             if (wait is not null)
                 return wait;
             if (

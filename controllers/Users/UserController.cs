@@ -203,10 +203,14 @@ internal sealed class UserController(
                 run.RecordOnce(former);
         }
 
+        var problem = ScramCredentials.FindNameProblem(user) is { } invalidName
+            ? $"the name of user {user.UserName} {invalidName}"
+            : run.PasswordProblem;
+        var health = problem is null ? null : new Health.Retrying(ScramCredentials.CredentialInvalid, problem);
         await Status.WriteAsync(
             run.Resource,
             current =>
-                UserStatus.Ready(current, user.UserName, credential, Status.Now) with
+                UserStatus.Ready(current, user.UserName, credential, Status.Now, health) with
                 {
                     // The Secret loop must not report this, because Kafka may not have the Secret's password yet.
                     PasswordRevision = credential?.PasswordRevision,
@@ -225,7 +229,8 @@ internal sealed class UserController(
                 records.Cached,
                 cancellationToken
             );
-        return run.Complete(observed);
+        // The retries read the password again, so that correcting its Secret is enough.
+        return health is null ? run.Complete(observed) : new StepResult.Requeue(health.Reason, health.Message);
     }
 
     /// <summary>A renamed resource must not rotate for a value that its predecessor has already handled.</summary>

@@ -13,5 +13,8 @@ internal sealed class UserRun(RunContext context, DesiredResource desired) : Cha
     /// <summary>Whether the resource had not been applied to Kafka when this run first reached it.</summary>
     public bool IsFirst { get; set; }
 
+    /// <summary>Why the provided password keeps the user from being ready; null if it does not.</summary>
+    public string? PasswordProblem { get; set; }
+
     public bool HasChosen(Password password) => NewPassword?.Reveal() == password.Reveal();
 }

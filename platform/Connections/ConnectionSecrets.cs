@@ -76,7 +76,7 @@ public sealed class ConnectionSecrets(Func<string, IReadOnlyDictionary<string, s
 
     /// <summary>
     /// Returns the value of a key without trailing line breaks, which <c>kubectl create secret --from-file</c> and
-    /// <c>echo</c> often add.
+    /// <c>echo</c> often add, and without the byte order mark of Windows editors.
     /// </summary>
     /// <exception cref="ConnectionException">The Secret or the key is missing, or the value is empty.</exception>
     public string Read(string secret, string key) =>
@@ -87,7 +87,9 @@ public sealed class ConnectionSecrets(Func<string, IReadOnlyDictionary<string, s
     {
         var data = readSecret(secret)
             ?? throw new ConnectionException(ConnectionFailure.SecretNotFound, $"Secret {secret} does not exist");
-        return data.GetValueOrDefault(key)?.TrimEnd('\r', '\n') is { Length: > 0 } value ? value : null;
+        return data.GetValueOrDefault(key)?.TrimStart('\uFEFF').TrimEnd('\r', '\n') is { Length: > 0 } value
+            ? value
+            : null;
     }
 
     private TlsSettings? ResolveTls(KafkaConnectionSpec spec)

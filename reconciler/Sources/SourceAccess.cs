@@ -76,7 +76,7 @@ internal sealed class SourceAccess(GitSource source, IKubernetesApi kubernetes)
         GetText(secret, key) ?? throw InvalidSecret(secret.Key.Name, $"it has no {key} key: add the key");
 
     private static string? GetText(KubeObject secret, string key) =>
-        SecretText.Read(secret, key)?.Trim() is { Length: > 0 } text ? text : null;
+        SecretText.Read(secret, key)?.TrimStart('\uFEFF').Trim() is { Length: > 0 } text ? text : null;
 
     private async Task<string> ReadValueAsync(SecretValue value, CancellationToken cancellationToken) =>
         GetRequiredText(await GetSecretAsync(value.SecretKeyRef.Name, cancellationToken), value.SecretKeyRef.Key);

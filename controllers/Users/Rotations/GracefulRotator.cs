@@ -180,7 +180,13 @@ internal sealed class GracefulRotator(
         var (stored, check) = (start.Stored, start.Check);
         var current = RotationNames.Rename(user, start.Replacement ?? RotationStep.CurrentNameOf(user, stored));
         var existing = check.IsOutdated && (start.IsRequested || check.MayRegenerate) ? null : start.Kept;
-        var (desired, wait) = await credentials.ResolveCredentialAsync(current, existing, access, cancellationToken);
+        var (desired, wait) = await credentials.ResolveCredentialAsync(
+            run,
+            current,
+            existing,
+            access,
+            cancellationToken
+        );
         if (wait is not null)
             return wait;
 
@@ -268,7 +274,7 @@ internal sealed class GracefulRotator(
         var next = RotationNames.Rename(step.Access.User, step.NextName);
         var (credential, wait) =
             step.State.Credential is UserCredential.WithCertificate
-                ? await credentials.ResolveCredentialAsync(next, existing: null, access, cancellationToken)
+                ? await credentials.ResolveCredentialAsync(run, next, existing: null, access, cancellationToken)
                 : await StagePasswordAsync(run, next, step, secret, access, cancellationToken);
         wait ??= await propagation.WaitUntilUsableAsync(next, cancellationToken);
         if (wait is not null)

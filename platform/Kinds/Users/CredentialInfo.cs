@@ -21,6 +21,9 @@ public sealed record CredentialInfo(string Secret, DateTimeOffset? Expiry, DateT
     /// <summary>Whether the change has written the password of a user without graceful rotation to Kafka.</summary>
     public bool WasSetInKafka { get; init; }
 
+    /// <inheritdoc cref="ScramCredentials.FindPasswordProblem"/>
+    public string? PasswordProblem { get; init; }
+
     /// <summary>The listeners in the Secret; null if it has none.</summary>
     public IReadOnlyList<SecretEndpoint>? Endpoints { get; init; }
 
@@ -47,6 +50,9 @@ public sealed record CredentialInfo(string Secret, DateTimeOffset? Expiry, DateT
         )
         {
             PasswordRevision = (credential as UserCredential.WithPassword)?.Revision,
+            PasswordProblem = credential is UserCredential.WithPassword { Password: var password }
+                ? ScramCredentials.FindPasswordProblem(password)
+                : null,
             Endpoints = endpoints.Count == 0 ? null : endpoints,
         };
     }

@@ -21,18 +21,19 @@ public static class UserStatus
     /// The issued credential. Null if GitOpsKafka issues none for the user, or if the Secret was deleted, in which case
     /// the reconciler requests a new credential.
     /// </param>
+    /// <param name="health">Replaces the ready state if clients cannot use the credential.</param>
     public static KafkaUserStatus Ready(
         KubeObject live,
         string userName,
         CredentialInfo? credential,
-        DateTimeOffset now
+        DateTimeOffset now,
+        Health? health = null
     )
     {
-        var status = Of(
-            live,
-            new Health.Ready("UserReady", $"the last accepted change of user {userName} was applied"),
-            now
-        );
+        var message = $"the last accepted change of user {userName} was applied";
+        if (credential?.PasswordProblem is { } problem)
+            message += $", but its password {problem}, so only clients that send exactly those bytes can log in";
+        var status = Of(live, health ?? new Health.Ready("UserReady", message), now);
         // A value that the annotation still has must rotate again if a restored Secret lacks it.
         if (status.Rotation is { } last && last != credential?.Rotation && last != live.Annotation(MetadataKeys.Rotate))
             status = status with { EarlierRotations = [.. (status.EarlierRotations ?? []).Union([last])] };

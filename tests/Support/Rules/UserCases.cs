@@ -92,6 +92,13 @@ internal static class UserCases
             Create(WithUserName("shop eu"))
         ),
         Denies(
+            "KU-104",
+            Create(With(Scram) with { Spec = With(Scram).Spec with { UserName = "zoë" } }),
+            "spec.userName: Invalid value: \"zoë\": must have only ASCII characters for type scram-sha-512, because "
+                + "brokers reject the login of any other name; use another name, or type mtls",
+            Create(WithUserName("zoë"))
+        ),
+        Denies(
             "KU-04",
             Create(With(Scram with { Iterations = 1000 })),
             "spec.authentication.iterations: Invalid value: 1000: must be between 4096 and 16384",

@@ -12,7 +12,7 @@ using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Users.Rules;
 
-/// <summary>KU-03, KU-15, KU-18, KU-21, KU-101 and KU-102: validates the name of a user in Kafka.</summary>
+/// <summary>KU-03, KU-15, KU-18, KU-21, KU-101, KU-102 and KU-104: validates the name of a user in Kafka.</summary>
 internal static class UserNameRules
 {
     /// <summary>
@@ -75,6 +75,16 @@ internal static class UserNameRules
             "If a user-provided clients CA is related to the cluster CA, such a certificate is a super user on the "
                 + "internal ports, so the worker does not issue it.",
             CheckNotNode
+        ),
+        Rule.State<KafkaUser>(
+            "KU-104",
+            Severity.Deny,
+            "A SCRAM user name has only ASCII characters",
+            "Kafka stores a password for any name, but no client can log in with another one.",
+            (user, _) =>
+                ScramCredentials.FindNameProblem(user) is { } problem
+                    ? [Finding.Invalid(NamePath(user), Print.Value(user.UserName), problem)]
+                    : []
         ),
     ];
 

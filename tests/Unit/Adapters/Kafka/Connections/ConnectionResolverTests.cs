@@ -30,7 +30,7 @@ public sealed class ConnectionResolverTests
     [Fact]
     public async Task Endpoint_changes_only_with_the_Secret()
     {
-        await ApplySecretAsync("pencil\n");
+        await ApplySecretAsync("\uFEFFpencil\r\n");
         var first = await ResolveAsync("streaming", Scram);
         Assert.Equal(new SaslSettings.UserPassword("SCRAM-SHA-512", "anna", new SensitiveText("pencil")), first.Sasl);
         Assert.Equal(KafkaEndpoint.Of(first), KafkaEndpoint.Of(await ResolveAsync("streaming", Scram)));
