@@ -17,9 +17,9 @@ public static class ExternalRegistry
     /// Reads the latest version and the own compatibility level of subjects, sorted by name. It takes two requests for
     /// each subject, because Confluent Schema Registry lists at most 1,000 schemas by default.
     /// </summary>
-    /// <returns>The specs, without <see cref="SchemaSpec.SchemaRegistryRef"/>.</returns>
+    /// <returns>The schemas with their versions, but without metadata and <see cref="SchemaSpec.SchemaRegistryRef"/>.</returns>
     /// <exception cref="ServerApiException">A request failed.</exception>
-    public static async Task<ImmutableArray<SchemaSpec>> ExportAsync(
+    public static async Task<ImmutableArray<Schema>> ExportAsync(
         ExternalHttpClient http,
         TimeSpan timeout,
         Func<string, bool> includesSubject,
@@ -28,15 +28,15 @@ public static class ExternalRegistry
     {
         var registry = Create(http.SendAsync, timeout);
         var subjects = (await registry.ListSubjectsAsync(cancellationToken)).Where(includesSubject);
-        var specs = ImmutableArray.CreateBuilder<SchemaSpec>();
+        var schemas = ImmutableArray.CreateBuilder<Schema>();
         foreach (var batch in subjects.Order(StringComparer.Ordinal).Chunk(MaxConcurrentRequests))
         {
             var found = await Task.WhenAll(
                 batch.Select(subject => registry.ReadLatestAsync(subject, cancellationToken))
             );
-            specs.AddRange(found.OfType<SchemaSpec>());
+            schemas.AddRange(found.OfType<Schema>());
         }
-        return specs.ToImmutable();
+        return schemas.ToImmutable();
     }
 
     /// <summary>Creates a client for a live ExternalSchemaRegistry.</summary>

@@ -33,8 +33,8 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
     /// Returns the latest version of a subject with its own compatibility level, or null if it is gone. If both that
     /// level and the global level are NONE, the level is omitted, because the subject may only inherit it.
     /// </summary>
-    public Task<SchemaSpec?> ReadLatestAsync(string subject, CancellationToken cancellationToken) =>
-        ReadAsync<SchemaSpec?>($"read subject {subject}", async () =>
+    public Task<Schema?> ReadLatestAsync(string subject, CancellationToken cancellationToken) =>
+        ReadAsync<Schema?>($"read subject {subject}", async () =>
         {
             var path = $"{RegistryCalls.PathOf(subject)}/versions/latest";
             var response = await calls.GetAsync($"read subject {subject}", path, cancellationToken);
@@ -49,7 +49,11 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
                 )
             )
                 level = null;
-            return SpecOf(latest) with { Subject = subject, Compatibility = level };
+            return new Schema
+            {
+                Spec = SpecOf(latest) with { Subject = subject, Compatibility = level },
+                Status = new SchemaStatus { Version = Optional<int?>(latest, "version") },
+            };
         });
 
     public Task<SubjectView> DescribeSubjectAsync(
@@ -177,11 +181,12 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
 
     public async Task RegisterAsync(Schema schema, CancellationToken cancellationToken)
     {
-        if (await _references.FindMissingAsync(schema, cancellationToken) is { } missing)
-            throw RegistryCalls.Failure(isRejection: false, $"{missing} is not registered yet");
+        var (spec, missing) = await _references.ResolveAsync(schema.Spec, cancellationToken);
+        if (missing is not null)
+            throw ReferencedVersions.Missing(schema, missing);
         var operation = $"register the schema of subject {schema.SubjectName}";
         var path = $"{RegistryCalls.PathOf(schema.SubjectName)}/versions";
-        if (await calls.RequestAsync(operation, HttpMethod.Post, path, BodyOf(schema.Spec), cancellationToken) is null)
+        if (await calls.RequestAsync(operation, HttpMethod.Post, path, BodyOf(spec), cancellationToken) is null)
         {
             throw new ServerApiException(
                 isRejection: HiddenSubjectReason is not null,
@@ -269,7 +274,8 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
     /// </summary>
     private async Task<JsonElement?> LookUpAsync(Schema schema, CancellationToken cancellationToken)
     {
-        if (await _references.FindMissingAsync(schema, cancellationToken) is not null)
+        var (spec, missing) = await _references.ResolveAsync(schema.Spec, cancellationToken);
+        if (missing is not null)
             return null;
         try
         {
@@ -277,7 +283,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
                 $"look up the schema in subject {schema.SubjectName}",
                 HttpMethod.Post,
                 RegistryCalls.PathOf(schema.SubjectName),
-                BodyOf(schema.Spec),
+                BodyOf(spec),
                 cancellationToken
             );
             return InContextOf(schema.SubjectName, match);

@@ -113,7 +113,7 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
         return referrers.ToImmutable();
     }
 
-    private static string PathOf(string subject, int? version) =>
+    internal static string PathOf(string subject, int? version) =>
         $"{RegistryCalls.PathOf(subject)}/versions/{version?.ToString(CultureInfo.InvariantCulture) ?? "latest"}";
 
     private static SchemaTest ReadTest(JsonElement json)

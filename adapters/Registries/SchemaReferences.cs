@@ -6,19 +6,26 @@ namespace GitOpsKafka.Adapters.Registries;
 internal sealed class SchemaReferences(RegistryCalls calls)
 {
     /// <summary>
-    /// Describes the first reference of the schema that is not registered, or returns null if all are registered.
+    /// Checks that the referenced versions exist. A reference without a version gets the latest one, so that a plan can
+    /// look up a schema whose referenced Schema is not live yet.
     /// </summary>
-    public async Task<string?> FindMissingAsync(Schema schema, CancellationToken cancellationToken)
+    /// <returns>The spec to send, and the first reference that is not registered, or null.</returns>
+    public async Task<(SchemaSpec Spec, SchemaReference? Missing)> ResolveAsync(
+        SchemaSpec spec,
+        CancellationToken cancellationToken
+    )
     {
-        foreach (var reference in schema.Spec.References)
+        var references = new List<SchemaReference>();
+        foreach (var reference in spec.References)
         {
-            var description = $"subject {reference.Subject} version {reference.Version} (referenced by {schema.Key})";
-            var path = $"{RegistryCalls.PathOf(reference.Subject)}/versions/{reference.Version}";
-            if (await calls.GetAsync($"look up {description}", path, cancellationToken) is null)
-                return description;
+            var operation = $"look up the referenced subject {reference.Subject}";
+            var path = RegistryQueries.PathOf(reference.Subject, reference.Version);
+            if (await calls.GetAsync(operation, path, cancellationToken) is not { } found)
+                return (spec, reference);
+            references.Add(reference with { Version = reference.Version ?? found.GetProperty("version").GetInt32() });
         }
 
-        return null;
+        return (spec with { References = references }, null);
     }
 
     /// <summary>

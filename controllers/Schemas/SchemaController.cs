@@ -60,6 +60,11 @@ internal sealed class SchemaController(
         // The plan blocks a subject of someone else, so the registry is not queried for it.
         if (policy.CheckOwnership(schema) is not null)
             return observed;
+        observed = await ids.AddFollowedAsync(schema, observed, cancellationToken);
+        schema = schema.Resolve(observed);
+        if (schema.Spec.References.FirstOrDefault(reference => reference.Version is null) is { } missing)
+            throw ReferencedVersions.Missing(schema, missing);
+
         var registry = kafka.ForRegistry(schema.RegistryKey);
         if (policy.HasLimitedAccess)
         {
@@ -83,7 +88,7 @@ internal sealed class SchemaController(
         CancellationToken cancellationToken
     )
     {
-        var schema = (Schema)run.Desired.Value;
+        var schema = ((Schema)run.Desired.Value).Resolve(observed);
         var state = SubjectState.Of(schema, observed)!;
 
         var change = run.Plan(observed);
@@ -147,6 +152,7 @@ internal sealed class SchemaController(
                     SubjectStatus.Rejected(live, rejection.Message, state.LatestVersionOf(schema), Status.Now) with
                     {
                         RejectedAtLevel = state.List?.Compatibility,
+                        References = ReferencedVersions.ToStatus(schema),
                     },
                 cancellationToken
             );
@@ -164,7 +170,7 @@ internal sealed class SchemaController(
         CancellationToken cancellationToken
     )
     {
-        var schema = (Schema)run.Desired.Value;
+        var schema = ((Schema)run.Desired.Value).Resolve(observed);
         // Each registry pod reads the writes of the others from Kafka.
         if (SubjectState.Of(schema, observed) is not { Registration: { } registration } state)
             return new StepResult.Requeue(

@@ -93,6 +93,7 @@ internal sealed class SchemaIdTracker(
             SubjectStatus.Registered(live, registration, latestVersion, time.GetUtcNow()) with
             {
                 SchemaHash = schema.LookupHash(),
+                References = ReferencedVersions.ToStatus(schema),
                 Ids = entries,
                 AcceptedIdLoss = check.Acceptance ?? previous?.AcceptedIdLoss,
             };
@@ -108,6 +109,29 @@ internal sealed class SchemaIdTracker(
                     ?? (await registry.ReadSchemaAsync(id, schema.SubjectName, cancellationToken))?.Fingerprint,
             };
         }
+    }
+
+    /// <summary>Adds the Schemas that a schema follows. A cache could still have their previous versions.</summary>
+    public async Task<ObservedState> AddFollowedAsync(
+        Schema schema,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var subjects = schema.FollowedSubjects().ToList();
+        if (subjects.Count == 0)
+            return observed;
+        foreach (var cached in await ListSchemasAsync(cancellationToken))
+        {
+            if (
+                subjects.Contains(cached.At("spec", "subject")?.GetString() ?? cached.Key.Name, StringComparer.Ordinal)
+                && ResourceKinds.ParentOf(cached) == schema.RegistryKey
+                && await kubernetes.GetAsync(cached.Key, cancellationToken) is { } live
+            )
+                observed = observed.With(live);
+        }
+
+        return observed;
     }
 
     /// <summary>Returns the status of the changed Schema, or null if it has none.</summary>

@@ -49,7 +49,11 @@ internal sealed class SchemaMonitor(
         var policy = ServerPolicy.Of(key, item.Observed);
         var subjects = recorded
             .Schemas.Where(schema => policy.CheckOwnership(schema) is null)
-            .Select(schema => new Subject(schema, snapshot[ResourceKinds.ObjectOf(schema.Key)], policy.IsReadOnly))
+            .Select(schema => new Subject(
+                schema.AsRecorded(),
+                snapshot[ResourceKinds.ObjectOf(schema.Key)],
+                policy.IsReadOnly
+            ))
             .Where(subject => IsSettled(subject.Live))
             .OrderBy(subject => subject.Live.Key)
             .ToList();

@@ -16,6 +16,7 @@ namespace GitOpsKafka.Controllers.Schemas;
 internal sealed class SubjectLevelGuard(IKafkaAdminProvider kafka, TimeProvider time)
 {
     /// <summary>Runs the checks of <c>plan --with-kafka</c>, which write nothing.</summary>
+    /// <param name="schema">Each of its references must have a version.</param>
     /// <exception cref="ServerApiException">A reference is missing, or the registry would reject the schema.</exception>
     public async Task CheckAsync(Schema schema, ObservedState observed, CancellationToken cancellationToken)
     {
@@ -25,19 +26,15 @@ internal sealed class SubjectLevelGuard(IKafkaAdminProvider kafka, TimeProvider 
         var hasContext = schema.SubjectName.StartsWith(":.", StringComparison.Ordinal);
         foreach (var reference in hasContext ? [] : schema.Spec.References)
         {
-            if (await registry.FindIdAsync(reference.Subject, reference.Version, cancellationToken) is null)
-                throw Failure(
-                    isRejection: false,
-                    $"subject {reference.Subject} version {reference.Version} (referenced by {schema.Key}) is not "
-                        + "registered yet"
-                );
+            if (await registry.FindIdAsync(reference.Subject, reference.Version!.Value, cancellationToken) is null)
+                throw ReferencedVersions.Missing(schema, reference);
         }
 
         // A test can fail on an earlier version that a registration under NONE does not read.
         if (schema.Spec.Compatibility == SchemaCompatibility.None || registry.Queries is not { } queries)
             return;
         if (await PreviewAsync(queries, schema, observed, cancellationToken) is { Rejection: { } rejection })
-            throw Failure(isRejection: true, rejection);
+            throw new ServerApiException(isRejection: true, rejection) { Server = ISchemaRegistry.Server };
     }
 
     /// <summary>Restores the observed level after a rejection that the checks could not predict.</summary>
@@ -72,7 +69,4 @@ internal sealed class SubjectLevelGuard(IKafkaAdminProvider kafka, TimeProvider 
             return ChangePreview.NotChecked(failure.Message);
         }
     }
-
-    private static ServerApiException Failure(bool isRejection, string message) =>
-        new(isRejection, message) { Server = ISchemaRegistry.Server };
 }

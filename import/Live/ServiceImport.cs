@@ -102,21 +102,34 @@ internal sealed class ServiceImport(ImportScope scope, TimeSpan timeout, TimePro
         };
     }
 
-    private void AddSchemas(IReadOnlyList<SchemaSpec> schemas)
+    private void AddSchemas(IReadOnlyList<Schema> schemas)
     {
-        var names = ResourceNames.Assign(schemas.Select(schema => schema.Subject!));
+        var names = ResourceNames.Assign(schemas.Select(schema => schema.SubjectName));
+        var imported = schemas.Select(schema => (schema.SubjectName, schema.Status!.Version)).ToHashSet();
         result.Listings.Add(
             scope.ListingOf<Schema>(ExternalSchemaRegistry.KindName, ObjectType.Subject, names.Keys, schema =>
                 schema.SubjectName
             )
         );
-        foreach (var schema in schemas)
+        foreach (var schema in schemas.Select(latest => latest.Spec))
         {
             var name = names[schema.Subject!];
             var spec = schema with
             {
                 SchemaRegistryRef = new RegistryRef { Kind = ExternalSchemaRegistry.KindName, Name = scope.Name },
                 Subject = name == schema.Subject ? null : schema.Subject,
+                // Without its number, a reference to an imported version also works in another registry.
+                References =
+                [
+                    .. schema.References.Select(reference =>
+                        imported.Contains((reference.Subject, reference.Version))
+                            ? reference with
+                            {
+                                Version = null,
+                            }
+                            : reference
+                    ),
+                ],
             };
             var json = JsonSerializer.SerializeToNode(spec, ResourceJson.Options)!.AsObject();
             result.Manifests.Add(new ImportedManifest(Schema.KindName, scope.Namespace, name, json));

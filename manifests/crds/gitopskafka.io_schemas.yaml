@@ -144,7 +144,7 @@ spec:
                       minLength: 1
                       maxLength: 512
                     version:
-                      description: Version of the referenced schema.
+                      description: Version of the referenced schema. If it is omitted, the reference follows the Schema resource of the subject in every registry, and each change of that schema also registers a new version of this one.
                       type: integer
                       format: int32
                       minimum: 1
@@ -152,7 +152,6 @@ spec:
                   required:
                   - name
                   - subject
-                  - version
                 maxItems: 256
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
@@ -374,6 +373,34 @@ spec:
               onlyObserved:
                 description: True from the mode Observe until the subject is adopted in Manage. Such a subject is never deleted.
                 type: boolean
+              references:
+                description: References of the schema that was last registered or rejected, each with its version.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    name:
+                      description: "Name that the schema uses for the reference: a fully qualified name in Avro, a file name in Protobuf, or a URL in JSON Schema. Must be unique in the list."
+                      type: string
+                      minLength: 1
+                      maxLength: 512
+                    subject:
+                      description: Subject of the referenced schema.
+                      type: string
+                      minLength: 1
+                      maxLength: 512
+                    version:
+                      description: Version of the referenced schema. If it is omitted, the reference follows the Schema resource of the subject in every registry, and each change of that schema also registers a new version of this one.
+                      type: integer
+                      format: int32
+                      minimum: 1
+                      maximum: 2147483647
+                  required:
+                  - name
+                  - subject
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - name
               rejectedAtLevel:
                 description: Compatibility level of the registry when it rejected the schema. Another level causes a retry.
                 type: string

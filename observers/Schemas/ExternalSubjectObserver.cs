@@ -89,7 +89,7 @@ internal sealed class ExternalSubjectObserver(IKafkaAdminProvider kafka) : KindO
             return observed;
         return observed.WithView(
             schema.RegistryKey,
-            await AddAsync(listing, schema.RegistryKey, [schema], cancellationToken)
+            await AddAsync(listing, schema.RegistryKey, [schema.Resolve(observed)], cancellationToken)
         );
     }
 
@@ -109,6 +109,7 @@ internal sealed class ExternalSubjectObserver(IKafkaAdminProvider kafka) : KindO
             .Select(schema => related.Find(ResourceKinds.ResourceOf(schema.Key)))
             .OfType<Schema>()
             .Where(schema => policy.Admits(schema, live))
+            .Select(schema => schema.Resolve(live))
             .OrderBy(schema => schema.Key);
     }
 

@@ -42,12 +42,18 @@ internal sealed class RegistrationPreview(
         ChangePreview? pending = null;
         foreach (var reference in schema.Spec.References)
         {
-            if (await queries.ReadVersionAsync(reference.Subject, reference.Version, cancellationToken) is not null)
+            if (
+                reference.Version is { } version
+                && await queries.ReadVersionAsync(reference.Subject, version, cancellationToken) is not null
+            )
                 continue;
-            var name = $"version {reference.Version} of subject {reference.Subject}";
+            var name = reference.Version is null
+                ? $"the Schema of subject {reference.Subject}"
+                : $"version {reference.Version} of subject {reference.Subject}";
             // A registry does not reuse the number of a deleted version.
             var used = await queries.ListVersionsAsync(reference.Subject, includeDeleted: true, cancellationToken);
-            if (reference.Version != used.LastOrDefault() + 1 || !IsRegisteredByPlan(reference.Subject))
+            var isNext = reference.Version is null || reference.Version == used.LastOrDefault() + 1;
+            if (!isNext || !IsRegisteredByPlan(reference.Subject))
                 return ChangePreview.Rejected($"it references {name}, which neither exists nor is part of this plan");
             pending ??= ChangePreview.NotChecked(
                 $"it references {name}, which this plan registers; to check it, merge that schema first"

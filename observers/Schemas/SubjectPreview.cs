@@ -57,7 +57,7 @@ internal static class SubjectPreview
         CancellationToken cancellationToken
     )
     {
-        var schema = (Schema)change.Desired!.Value;
+        var schema = ((Schema)change.Desired!.Value).Resolve(context.Observed);
         if (!change.Effects.OfType<SchemaEffect.RegisterSchema>().Any())
         {
             // The planner plans no write. Its lookup may be that of another Schema with the same subject.
@@ -65,6 +65,11 @@ internal static class SubjectPreview
             var known = listing?.Subjects.GetValueOrDefault(schema.SubjectName);
             return known?.LookupHash == schema.LookupHash() ? ExplainRevert(known) : null;
         }
+
+        if (change.Blocked is { Code: OrderingBlocks.ReferenceChangePending })
+            return ChangePreview.NotChecked(
+                "it references a schema that is not registered yet; to check it, merge that schema first"
+            );
 
         var view = await registry.DescribeSubjectAsync(schema, previous: null, cancellationToken);
         return view.Registration.Version > 0

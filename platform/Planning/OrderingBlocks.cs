@@ -16,11 +16,14 @@ public static class OrderingBlocks
 
     public const string UserChangePending = nameof(UserChangePending);
 
+    public const string ReferenceChangePending = nameof(ReferenceChangePending);
+
     public static bool Contain(BlockReason reason) =>
         reason.Code
             is ParentChangePending
                 or DependentDeletionPending
                 or TenantDeletionPending
                 or HandoverPending
-                or UserChangePending;
+                or UserChangePending
+                or ReferenceChangePending;
 }

@@ -66,7 +66,7 @@ public interface ISchemaRegistry
 
     /// <summary>
     /// Registers the schema as a version of its subject, unless it is already registered. Referenced schemas must be
-    /// registered first. While one is missing, the failure is retriable and not a rejection.
+    /// registered first. While one is missing, the failure is <see cref="ReferencedVersions.Missing"/>.
     /// </summary>
     Task RegisterAsync(Schema schema, CancellationToken cancellationToken);
 

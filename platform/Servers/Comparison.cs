@@ -37,7 +37,7 @@ internal sealed record Comparison(ImmutableArray<Effect> Effects, ImmutableArray
     /// <summary>Whether someone else has changed what the status reports, which counts in the mode Observe.</summary>
     public bool IsObservationOutdated { get; init; }
 
-    /// <summary>The rotation or restart request that the writes fulfill, or null.</summary>
+    /// <summary>Identifies the request that the writes fulfill, such as a rotation or a restart; or null.</summary>
     public string? Rotation { get; init; }
 
     /// <summary>Replaces the values that tell a repeated change on a managed server from the first one.</summary>

@@ -16,12 +16,14 @@ public sealed class SchemaQuery(ResourceViewQuery views, LiveResources resources
     private SchemaDetails Describe(Viewer viewer, Schema schema)
     {
         var others = resources.ChildrenOf<Schema>(viewer, schema.RegistryKey).ToList();
-        var references = schema.Spec.References.Select(reference => new SchemaReferenceRow(
-            reference.Name,
-            reference.Subject,
-            reference.Version,
-            others.Find(other => other.SubjectName == reference.Subject)?.Key
-        ));
+        var references = schema
+            .AsRecorded()
+            .Spec.References.Select(reference => new SchemaReferenceRow(
+                reference.Name,
+                reference.Subject,
+                reference.Version,
+                others.Find(other => other.SubjectName == reference.Subject)?.Key
+            ));
         return new SchemaDetails(SchemaColumns.Of(schema), schema.Spec.Mode, schema.Spec.Schema, [.. references]);
     }
 }
@@ -34,5 +36,6 @@ public sealed record SchemaDetails(
     ImmutableArray<SchemaReferenceRow> References
 );
 
+/// <param name="Version">Null until a reference without a version is registered.</param>
 /// <param name="Resource">The Schema of the referenced subject; null if there is none.</param>
-public sealed record SchemaReferenceRow(string Name, string Subject, int Version, ResourceKey? Resource);
+public sealed record SchemaReferenceRow(string Name, string Subject, int? Version, ResourceKey? Resource);

@@ -53,5 +53,11 @@ internal sealed class StallDetector(TimeProvider time)
         };
 
     private static bool IsWaitForOthers(string reason) =>
-        reason is "CertificateNotFound" or "ClusterNotFound" or "GroupActive" or "PasswordNotFound" or "SecretNotFound";
+        reason
+            is "CertificateNotFound"
+                or "ClusterNotFound"
+                or "GroupActive"
+                or "PasswordNotFound"
+                or "ReferenceNotRegistered"
+                or "SecretNotFound";
 }

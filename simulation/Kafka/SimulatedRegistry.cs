@@ -131,11 +131,7 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
                     ) is
                     { } missing
                 )
-                    throw CreateFailure(
-                        isRejection: false,
-                        $"subject {missing.Subject} version {missing.Version} (referenced by {schema.Key}) is "
-                            + "not registered yet"
-                    );
+                    throw ReferencedVersions.Missing(schema, missing);
                 if (ActiveVersions(subject).Any(version => version.Text == text))
                     return false;
                 var rootType = RootTypeOf(schema.Spec);

@@ -15,7 +15,13 @@ namespace GitOpsKafka.Platform.Kinds.Schemas;
 /// </summary>
 internal static class ListedSubjects
 {
-    public static Comparison Compare(ResourceDifference difference, Schema schema, RegistryView registry)
+    /// <param name="hasNewReferences">Whether a schema that this one follows has changed since the last attempt.</param>
+    public static Comparison Compare(
+        ResourceDifference difference,
+        Schema schema,
+        RegistryView registry,
+        bool hasNewReferences
+    )
     {
         var latestVersion = registry.Subjects.GetValueOrDefault(schema.SubjectName);
         // The rejected schema may be compatible with a different latest version.
@@ -26,7 +32,7 @@ internal static class ListedSubjects
                 ? recordedVersion
                 : (int?)null;
         var rejection = registry.Place is null && versionBeforeDrift is null ? ReportedRejection(difference) : null;
-        var isRetried = rejection is not null && HasLevelChanged(difference, schema, registry);
+        var isRetried = rejection is not null && (hasNewReferences || HasLevelChanged(difference, schema, registry));
         var blocked = isRetried ? null : rejection;
         var level = blocked is null ? PlanCompatibility(difference, schema, registry) : null;
         var effects = new Effect?[]
@@ -162,7 +168,7 @@ internal static class ListedSubjects
     private static int? RecordedVersion(ResourceDifference difference) => difference.Live?.Status.Number("version");
 
     private static SchemaSpec? LiveSpecOf(ResourceDifference difference) =>
-        difference.Live is { } live ? ResourceJson.TryRead<Schema>(live.Json)?.Spec : null;
+        difference.Live is { } live ? ResourceJson.TryRead<Schema>(live.Json)?.AsRecorded().Spec : null;
 
     private static JsonElement? ToJson(int? version) => JsonSerializer.SerializeToElement(version);
 

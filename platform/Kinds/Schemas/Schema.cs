@@ -111,8 +111,12 @@ public sealed record SchemaReference
     [Required, MinLength(1), MaxLength(512), Description("Subject of the referenced schema.")]
     public string Subject { get; init; } = "";
 
-    [Required, Range(1, int.MaxValue), Description("Version of the referenced schema.")]
-    public int Version { get; init; }
+    [Range(1, int.MaxValue)]
+    [Description(
+        "Version of the referenced schema. If it is omitted, the reference follows the Schema resource of the "
+            + "subject in every registry, and each change of that schema also registers a new version of this one."
+    )]
+    public int? Version { get; init; }
 }
 
 public sealed record SchemaStatus : ResourceStatus
@@ -125,6 +129,9 @@ public sealed record SchemaStatus : ResourceStatus
 
     [Description("Hash of the schema that was registered with the ID in status.id.")]
     public string? SchemaHash { get; init; }
+
+    [Description("References of the schema that was last registered or rejected, each with its version.")]
+    public IReadOnlyList<SchemaReference>? References { get; init; }
 
     [Description("Schema IDs of the subject's versions, which show whether the registry has lost its data.")]
     public IReadOnlyList<SchemaIdStatus>? Ids { get; init; }

@@ -76,7 +76,13 @@ public sealed class SchemaKind
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
 
-    public object? SelectView(Resource resource, ObservedState observed) => SubjectState.Of((Schema)resource, observed);
+    public object? SelectView(Resource resource, ObservedState observed)
+    {
+        var schema = (Schema)resource;
+        return SubjectState.Of(schema, observed) is { } state
+            ? (state, string.Join(',', schema.Resolve(observed).Spec.References.Select(reference => reference.Version)))
+            : null;
+    }
 
     /// <summary>Holds a registration, which could take an ID that the restored schemas use.</summary>
     public Hold? FindHold(Resource resource, Holds holds) =>
@@ -102,18 +108,26 @@ public sealed class SchemaKind
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         LiveRelatedResources.Read(live) is Schema schema && SubjectState.Of(schema, observed) is { IsObserved: true };
 
-    /// <summary>The registry may have been asked only about the schema of the resource that this one replaces.</summary>
+    internal override Change CheckInFullPlan(Change change, IReadOnlyList<Change> desired, ObservedState observed) =>
+        ReferencedVersions.Order(change, desired, observed);
+
     internal override IEnumerable<FollowUp> ListFollowUps(FollowUpContext context)
     {
         var schema = (Schema)context.Resource;
-        if (
-            context is { IsApplied: true, Live: null }
-            && IsServerObserved(context.Manifest, context.Observed)
-            && !context.Effects.OfType<SchemaEffect.RegisterSchema>().Any()
-        )
+        if (context.IsDeleted || context.Effects.OfType<SchemaEffect.RegisterSchema>().Any())
+            yield break;
+
+        var changes = context.Planning.ActiveIn(schema.RegistryKey).Select(context.Planning.ChangeOf).OfType<Change>();
+        // The registry may have been asked only about the schema of the resource that this one replaces.
+        if (context is { IsApplied: true, Live: null } && IsServerObserved(context.Manifest, context.Observed))
             yield return context.Create(
                 FollowUpAction.Request,
                 $"register the schema of subject {schema.SubjectName} if it is new"
+            );
+        else if (ReferencedVersions.FindChanged(schema, changes, context.Observed) is { } followed)
+            yield return context.Create(
+                FollowUpAction.Request,
+                $"register the schema of subject {schema.SubjectName} with the changed schema of subject {followed}"
             );
     }
 
@@ -132,12 +146,21 @@ public sealed class SchemaKind
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
         CompatibilityRisks.Between(((Schema)previous).Spec.Compatibility, ((Schema)desired).Spec.Compatibility);
 
-    internal override object AssumeStatus(AssumedResource assumed) => new SchemaStatus { Id = 1, Version = 1 };
+    internal override object AssumeStatus(AssumedResource assumed) =>
+        new SchemaStatus
+        {
+            Id = 1,
+            Version = 1,
+            References = ReferencedVersions
+                .ToStatus((Schema)assumed.Value)
+                ?.Select(reference => reference with { Version = reference.Version ?? 1 })
+                .ToList(),
+        };
 
     protected override bool IsDeletionProtected(Schema resource) => resource.Spec.DeletionProtection;
 
     private protected override Change? Plan(ResourceDifference difference, Schema resource, ObservedState observed) =>
-        SchemaPlanning.Plan(difference, resource, observed);
+        SchemaPlanning.Plan(difference, resource.Resolve(observed), observed);
 
     /// <summary>Deletes the subject, unless the registry reports that it does not exist.</summary>
     protected override IEnumerable<Effect> PlanDeletion(Schema resource, ObservedState observed)

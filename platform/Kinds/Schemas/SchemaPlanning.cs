@@ -18,6 +18,7 @@ internal static class SchemaPlanning
 
     public static Rule ModeRule { get; } = KarapaceRules.Mode<Schema>(schema => schema.Spec.Mode);
 
+    /// <param name="schema">The desired schema with its <see cref="ReferencedVersions"/>.</param>
     public static Change? Plan(ResourceDifference difference, Schema schema, ObservedState observed)
     {
         if (KarapaceGuards.NotServed([ModeRule], schema, NoRelatedResources.Instance) is { } notServed)
@@ -30,9 +31,24 @@ internal static class SchemaPlanning
             return policy.Plan(difference, Comparison.Unknown with { Exclusion = foreign, Block = rejection });
         }
 
+        var hasNewReferences =
+            difference is { IsManifestApplied: true, Live: { } live }
+            && LiveRelatedResources.Read(live) is Schema applied
+            && applied.FollowedSubjects().Any()
+            && !applied.AsRecorded().Spec.References.SequenceEqual(schema.Spec.References);
         var comparison = state.List is { } list
-            ? ListedSubjects.Compare(difference, schema, list)
+            ? ListedSubjects.Compare(difference, schema, list, hasNewReferences)
             : LookedUpSubjects.Compare(difference, schema, state.Lookup, policy.IsReadOnly);
+        // A schema that this one follows has changed. That is a change of the desired state, and not drift.
+        if (hasNewReferences)
+            comparison = comparison with
+            {
+                Deltas = policy.IsReadOnly ? comparison.Deltas : [],
+                IsStatusOutdated = true,
+                IsObservationOutdated = true,
+                Occurrences = null,
+                Rotation = schema.LookupHash(),
+            };
         var registers = !policy.IsReadOnly && comparison.Effects.Any(effect => effect is SchemaEffect.RegisterSchema);
         return SchemaIdPlanning.Plan(difference, schema, state.Ids?.Loss, registers)
             ?? policy.Plan(difference, comparison);

@@ -206,7 +206,10 @@ public sealed class ExternalServiceTests(OldServerPlatform platform, ITestOutput
     {
         var connection = new ResolvedHttpConnection(gateway.Url, new TlsSettings { CaPem = ca.CertificatePem });
         using var http = new ExternalHttpClient(connection, TimeProvider.System);
-        return [.. await ExternalRegistry.ExportAsync(http, Timeout, _ => true, default)];
+        return
+        [
+            .. (await ExternalRegistry.ExportAsync(http, Timeout, _ => true, default)).Select(schema => schema.Spec),
+        ];
     }
 
     private async Task<string> WaitForAsync(ExternalTeam team, string resource, string type, string reason)

@@ -103,8 +103,8 @@ public sealed class LostSchemaIdTests(OldServerPlatform platform, ITestOutputHel
         await client.SetCompatibilityAsync(null, SchemaCompatibility.Backward, default);
         await client.SetCompatibilityAsync("loans", SchemaCompatibility.None, default);
 
-        Assert.Null((await client.ReadLatestAsync("orders", default))!.Compatibility);
-        Assert.Equal(SchemaCompatibility.None, (await client.ReadLatestAsync("loans", default))!.Compatibility);
+        Assert.Null((await client.ReadLatestAsync("orders", default))!.Spec.Compatibility);
+        Assert.Equal(SchemaCompatibility.None, (await client.ReadLatestAsync("loans", default))!.Spec.Compatibility);
     }
 
     private static string Subject(ExternalTeam team, string name) =>

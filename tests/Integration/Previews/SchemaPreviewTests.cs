@@ -145,7 +145,10 @@ public sealed class SchemaPreviewTests(RegistryOracle registry, ITestOutputHelpe
         var money = $"{_subject}-money";
         var order = Schema(_subject, Avro(Amount), references: [Reference(money, 1)]);
         var later = Schema(_subject, Avro(Amount), references: [Reference(money, 2)]);
+        var following = Schema(_subject, Avro(Amount), references: [new { name = "Money", subject = money }]);
 
+        Assert.False((await PlanAsync([following])).IsAccepted);
+        Assert.Null((await PlanAsync([Schema(money, Money), following])).IsAccepted);
         Assert.False((await PlanAsync([order])).IsAccepted);
         Assert.False((await PlanAsync([Schema(money, Money), later])).IsAccepted);
         Assert.Null((await PlanAsync([Schema(money, Money), order])).IsAccepted);

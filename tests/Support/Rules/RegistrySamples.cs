@@ -99,7 +99,7 @@ internal static class RegistrySamples
     public static Schema WithCompatibility(this Schema schema, SchemaCompatibility level) =>
         schema.With(spec => spec with { Compatibility = level });
 
-    public static Schema WithReference(this Schema schema, string subject, int version = 1) =>
+    public static Schema WithReference(this Schema schema, string subject, int? version = 1) =>
         schema.With(spec =>
             spec with
             {

@@ -182,7 +182,21 @@ internal static class SchemaRegistryCases
             "SR-08",
             Create(OrderValue.WithReference("address-value", version: 3), AddressAtVersion(2)),
             "spec.references[0]: Not found: subject \"address-value\" version 3: the latest version is 2",
-            Create(OrderValue.WithReference("address-value", version: 3), AddressAtVersion(3))
+            Create(OrderValue.WithReference("address-value", version: 1), AddressAtVersion(2))
+        ),
+        Warns(
+            "SR-08",
+            Create(OrderValue.WithReference("address-value", version: 3), AddressAtVersion(3)),
+            "spec.references[0].version: a new registry would have only version 1 of subject \"address-value\"; "
+                + "omit the version to follow Schema address-value",
+            Create(OrderValue.WithReference("address-value", version: null), AddressAtVersion(3))
+        ),
+        Warns(
+            "SR-08",
+            Create(OrderValue.WithReference("address-value", version: null), Shop),
+            "spec.references[0]: Not found: subject \"address-value\": no Schema in the registry has this subject; "
+                + "declare one, or set the version",
+            Create(OrderValue.WithReference("address-value", version: null), AddressAtVersion(1))
         ),
         Denies(
             "SR-09",

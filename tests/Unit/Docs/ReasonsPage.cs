@@ -215,6 +215,13 @@ internal static class ReasonsPage
             "Fix the error in the message.",
         ],
         [
+            "CredentialInvalid",
+            "Clients cannot log in as a SCRAM user, because its name is not ASCII, or its provided password has a "
+                + "character such as a final newline.",
+            "[Correct the Secret](../guides/users.md#provide-a-password), or replace the user with one that has an "
+                + "ASCII name.",
+        ],
+        [
             "PasswordNotFound",
             "The Secret or the key in `secretKeyRef` of a KafkaUser does not exist, or the value is empty.",
             "Store the password in the Secret and key that the message names.",
@@ -270,6 +277,12 @@ internal static class ReasonsPage
             "The registry has lost schema IDs that records may use, or has assigned them to other schemas. Every "
                 + "registration in it is blocked with this reason.",
             "[Restore the registry, or accept the loss](../guides/schemas.md#lost-schema-ids).",
+        ],
+        [
+            "ReferenceNotRegistered",
+            "A Schema references a version that the registry lacks, or a subject that no Schema has registered. The "
+                + "worker retries.",
+            "Register the version that the message names, or [omit it](../guides/schemas.md#references).",
         ],
         [
             "SubjectReferenced",
@@ -522,6 +535,11 @@ internal static class ReasonsPage
             "The replicas of a removed volume do not fit on the other volumes of their broker.",
             "Commit a larger size or another volume. "
                 + "See [Storage](../guides/storage.md#replace-add-or-remove-a-volume).",
+        ],
+        [
+            "ReferenceChangePending",
+            "A Schema waits until a Schema that it [follows](../guides/schemas.md#references) is registered.",
+            "None. If the block lasts, fix the Schema of the subject that the message names.",
         ],
         [
             "UserChangePending",

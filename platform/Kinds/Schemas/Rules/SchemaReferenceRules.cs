@@ -35,25 +35,37 @@ internal static class SchemaReferenceRules
                 );
             else if (
                 input.Related.IsComplete
-                && ExplainMissingVersion(reference, subjects.GetValueOrDefault(reference.Subject)) is { } missing
+                && CheckVersion(path, reference, subjects.GetValueOrDefault(reference.Subject)) is { } finding
             )
-                yield return Finding
-                    .NotFound(path, $"subject {Print.Value(reference.Subject)} version {reference.Version}", missing)
-                    .AsWarning();
+                yield return finding.AsWarning();
         }
     }
 
     /// <summary>
-    /// Explains why the referenced version is missing, or returns null if it is not known to be missing. The result is
-    /// only a warning, because producers can register schemas themselves.
+    /// Reports a version that is missing, or that a new registry would lack. The result is only a warning, because
+    /// producers and other sources can register schemas too.
     /// </summary>
-    private static string? ExplainMissingVersion(SchemaReference reference, Schema? schema) =>
-        schema switch
+    private static Finding? CheckVersion(FieldPath path, SchemaReference reference, Schema? schema)
+    {
+        const string Undeclared = "no Schema in the registry has this subject";
+        var subject = $"subject {Print.Value(reference.Subject)}";
+        return (schema, reference.Version) switch
         {
-            null => "no Schema in the registry has this subject",
-            { Status.Version: { } latest } when latest < reference.Version => $"the latest version is {latest}",
+            (null, null) => Finding.NotFound(path, subject, $"{Undeclared}; declare one, or set the version"),
+            (null, { } version) => Finding.NotFound(path, $"{subject} version {version}", Undeclared),
+            ({ Status.Version: { } latest }, { } version) when latest < version => Finding.NotFound(
+                path,
+                $"{subject} version {version}",
+                $"the latest version is {latest}"
+            ),
+            ({ } target, > 1) => Finding.FieldRemark(
+                path.Field("version"),
+                $"a new registry would have only version 1 of {subject}; "
+                    + $"omit the version to follow Schema {target.Metadata.Name}"
+            ),
             _ => null,
         };
+    }
 
     /// <summary>Returns whether a chain of references leads from the start subject to the target subject.</summary>
     /// <param name="visited">The subjects that were already visited, which the search skips.</param>

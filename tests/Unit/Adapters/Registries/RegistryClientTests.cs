@@ -121,7 +121,7 @@ public sealed class RegistryClientTests : IDisposable
         );
         SetResponse("GET /config", 200, $$"""{"compatibilityLevel":"{{globalLevel}}"}""");
 
-        Assert.Equal(expected, (await _registry.ReadLatestAsync("orders-value", default))!.Compatibility);
+        Assert.Equal(expected, (await _registry.ReadLatestAsync("orders-value", default))!.Spec.Compatibility);
     }
 
     /// <summary>The registry explains why it cannot parse the schema when the client tries to register it.</summary>
@@ -226,7 +226,8 @@ public sealed class RegistryClientTests : IDisposable
         var failure = await Assert.ThrowsAsync<ServerApiException>(() => _registry.RegisterAsync(schema, default));
 
         Assert.Equal(SchemaRegistration.None, position);
-        Assert.False(failure.IsRejection);
+        Assert.Equal((false, "ReferenceNotRegistered"), (failure.IsRejection, failure.Reason));
+        Assert.Contains("version 2 of subject address-value", failure.Message);
         Assert.Empty(_fake.Writes);
     }
 

@@ -39,10 +39,11 @@ public sealed class ServiceImportTests : IAsyncLifetime, IDisposable
     public async Task Latest_version_of_each_selected_subject_is_imported()
     {
         _responses["/subjects"] = """["Orders-value", "money", "test-value"]""";
-        _responses["/subjects/money/versions/latest"] = """{"schema": "\"string\""}""";
+        _responses["/subjects/money/versions/latest"] = """{"schema": "\"string\"", "version": 3}""";
         _responses["/config/money"] = """{"compatibilityLevel": "FULL"}""";
         _responses["/subjects/Orders-value/versions/latest"] = """
-            {"schemaType": "JSON", "schema": "{}", "references": [{"name": "m", "subject": "money", "version": 2}]}
+            {"schemaType": "JSON", "schema": "{}", "references": [
+              {"name": "m", "subject": "money", "version": 2}, {"name": "latest", "subject": "money", "version": 3}]}
             """;
 
         var result = await _cli.RunAsync("import", "out", "--registry-url", Url, "--exclude", "subject/test-*");
@@ -60,6 +61,8 @@ public sealed class ServiceImportTests : IAsyncLifetime, IDisposable
               - name: m
                 subject: money
                 version: 2
+              - name: latest
+                subject: money
 
             """,
             _cli.Read($"out/schemas/{GitOpsKafka.Import.ResourceNames.Hashed("Orders-value")}.yaml")

@@ -224,8 +224,7 @@ internal static class RestOracle
 
     /// <summary>Returns whether a schema waits until a user registers the version that it references.</summary>
     public static bool LacksReferencedSchema(JsonElement resource) =>
-        resource.Condition("Ready").Text("message")?.EndsWith("is not registered yet", StringComparison.Ordinal)
-        == true;
+        resource.Condition("Ready").Text("reason") == "ReferenceNotRegistered";
 
     /// <summary>A protected resource keeps its object until a user lifts the protection.</summary>
     private static bool HasProtectedOwner(ResourceSet live, ResourceKey key) =>
