@@ -115,7 +115,7 @@ public sealed class AvroTests
     {
         var schema = AvroReader.Read(text);
 
-        Assert.Equal([problem], schema.Problems.Concat(schema.UndefinedNames));
+        Assert.Equal([problem], schema.Problems.Concat(schema.UndefinedNames).Concat(schema.InvalidDefaults));
     }
 
     [Theory]
