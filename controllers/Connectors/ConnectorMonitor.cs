@@ -58,8 +58,13 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
             // The reconciler requests a change for a connector that differs from its resource. Only the change that
             // ends a hold may replace the hold in the status.
             var view = views.GetValueOrDefault(connector.ConnectorName);
-            var awaitsChange =
-                Hold.ReportedBy(live) is not null || (!isObserved && OffsetRequests.IsAwaited(live, observed));
+            var awaitsWrite =
+                !isObserved
+                && (
+                    OffsetRequests.IsAwaited(live, observed)
+                    || (view is not null && ConnectorConfig.MayHideChange(live, connector, view))
+                );
+            var awaitsChange = awaitsWrite || Hold.ReportedBy(live) is not null;
             if (view is not null && ConnectorConfig.IsApplied(connector, view) && !awaitsChange)
                 await ReconcileAsync(
                     live,

@@ -35,6 +35,9 @@ public sealed class SimulatedConnect : IConnectApi
     /// <summary>Whether requests to restart failed connectors and tasks fail.</summary>
     public bool FailsRestarts { get; set; }
 
+    /// <summary>Whether requests to configure a connector fail, as they do during a rebalance.</summary>
+    public bool FailsUpdates { get; set; }
+
     /// <summary>Whether connectors refuse new offsets, which Connect reports like a temporary failure.</summary>
     public bool FailsOffsetChanges { get; set; }
 
@@ -119,7 +122,12 @@ public sealed class SimulatedConnect : IConnectApi
         string name,
         IReadOnlyDictionary<string, string> config,
         CancellationToken cancellationToken
-    ) => ChangeAsync(name, existing => View(config, existing?.TargetState ?? ConnectorState.Running));
+    ) =>
+        ChangeAsync(name, existing =>
+            FailsUpdates
+                ? throw TransientFailure("Cannot complete request momentarily")
+                : View(config, existing?.TargetState ?? ConnectorState.Running)
+        );
 
     public Task SetStateAsync(string name, ConnectorState state, CancellationToken cancellationToken) =>
         ChangeAsync(name, existing =>

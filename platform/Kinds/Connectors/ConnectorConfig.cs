@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
@@ -31,7 +33,7 @@ public static class ConnectorConfig
 
     /// <summary>
     /// Returns whether Kafka Connect has the desired configuration and target state. The health of the tasks is not
-    /// considered.
+    /// considered, and a masked value counts as equal. See <see cref="MayHideChange"/>.
     /// </summary>
     public static bool IsApplied(KafkaConnector connector, ConnectorView view) =>
         ChangedKeys(connector, Unmask(connector, view)).IsEmpty
@@ -41,16 +43,19 @@ public static class ConnectorConfig
     /// Returns the view with the declared values in place of the masks that an external cluster reports. Such a value
     /// is unknown, and would otherwise differ after every write.
     /// </summary>
-    internal static ConnectorView Unmask(KafkaConnector connector, ConnectorView view)
-    {
-        if (!connector.Policy.HasLimitedAccess)
-            return view;
-        var masked = Of(connector)
-            .Where(setting =>
-                view.Config.TryGetValue(setting.Key, out var value) && MaskedValues.IsMask(setting.Key, value)
-            );
-        return view with { Config = view.Config.SetItems(masked) };
-    }
+    internal static ConnectorView Unmask(KafkaConnector connector, ConnectorView view) =>
+        view with
+        {
+            Config = view.Config.SetItems(FindMasked(connector, view)),
+        };
+
+    /// <summary>
+    /// Returns whether a mask may hide a value that was never written. Only the status can show that a change has
+    /// written the current spec, so nothing but that change may report the connector as ready.
+    /// </summary>
+    public static bool MayHideChange(KubeObject live, KafkaConnector connector, ConnectorView view) =>
+        FindMasked(connector, view).Any()
+        && (!ConnectorOutages.ReportsOnlyState(live) || ExternalReasons.IsOnlyObserved(live));
 
     /// <summary>Returns the names of the differing settings, sorted. Preserved settings never differ.</summary>
     internal static ImmutableArray<string> ChangedKeys(KafkaConnector connector, ConnectorView view)
@@ -67,4 +72,12 @@ public static class ConnectorConfig
                 .Order(StringComparer.Ordinal),
         ];
     }
+
+    private static IEnumerable<KeyValuePair<string, string>> FindMasked(KafkaConnector connector, ConnectorView view) =>
+        connector.Policy.HasLimitedAccess
+            ? Of(connector)
+                .Where(setting =>
+                    view.Config.TryGetValue(setting.Key, out var value) && MaskedValues.IsMask(setting.Key, value)
+                )
+            : [];
 }

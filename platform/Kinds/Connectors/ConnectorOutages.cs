@@ -32,7 +32,7 @@ public static class ConnectorOutages
     {
         if (connector.Status is not { State: not null } previous)
             return null;
-        var next = ReportsOnlyState(live, previous)
+        var next = ReportsOnlyState(live)
             ? ConnectorStatus.Of(live, HealthOf(cause), now)
             : WithOwnConditions(previous);
         return WithUnknownState(next);
@@ -60,12 +60,12 @@ public static class ConnectorOutages
                 ReconcileProgress.TasksNotReady,
                 $"connector {connector.ConnectorName} does not exist in Kafka Connect"
             );
-            return ReportsOnlyState(live, previous) ? ConnectorStatus.Of(live, missing, now) with { Tasks = [] } : null;
+            return ReportsOnlyState(live) ? ConnectorStatus.Of(live, missing, now) with { Tasks = [] } : null;
         }
 
         var reportable = ConnectorConfig.IsApplied(connector, view) ? view : WithoutErrors(view);
         var current = ConnectorStatus.FromView(live, reportable, previous.Restarts, willRestart: false, now);
-        return ReportsOnlyState(live, previous)
+        return ReportsOnlyState(live)
             ? current
             : WithOwnConditions(previous) with
             {
@@ -94,9 +94,9 @@ public static class ConnectorOutages
     }
 
     /// <summary>Returns whether the conditions describe the tasks of the current spec, and not a change.</summary>
-    private static bool ReportsOnlyState(KubeObject live, KafkaConnectorStatus status) =>
-        status.ObservedGeneration == live.Generation
-        && status.Conditions.FirstOrDefault(condition => condition.Type == "Ready")?.Reason
+    internal static bool ReportsOnlyState(KubeObject live) =>
+        live.IsStatusCurrent
+        && live.FindCondition("Ready")?.Reason
             is ConnectorStatus.ConnectorReady
                 or ConnectorStatus.ConnectorFailed
                 or ConnectorStatus.OffsetRequestFailed

@@ -31,8 +31,12 @@ internal static class ConnectorPlanning
             return policy.Plan(difference, Comparison.Unknown with { Exclusion = foreign });
         var view = connectors.GetValueOrDefault(connector.ConnectorName);
         var offsets = policy.IsReadOnly ? null : OffsetRequests.FindDue(connector, difference.Live, observed);
-        // A change of the manifest writes the masked values, because it may have changed them.
-        if (view is not null && (policy.IsReadOnly || offsets is not null || IsSettled(difference)))
+        var isSettled =
+            IsSettled(difference)
+            && (view is null || !ConnectorConfig.MayHideChange(difference.Live!, connector, view));
+        // A change of the manifest writes the masked values, because it may have changed them. An offset request waits
+        // until nothing differs, so the same change writes them after that request.
+        if (view is not null && (policy.IsReadOnly || offsets is not null || isSettled))
             view = ConnectorConfig.Unmask(connector, view);
         if (policy.IsReadOnly)
             return policy.Plan(difference, Observe(difference, connector, view));
@@ -41,10 +45,7 @@ internal static class ConnectorPlanning
         ImmutableArray<Effect> effects = offsets is null
             ? [.. PlanEffects(difference, connector, view, restartRequest)]
             : [.. PlanOffsetChange(difference, connector, view, offsets)];
-        var drift =
-            offsets is null && IsSettled(difference)
-                ? effects.SelectMany(effect => DeltasOf(effect, connector, view))
-                : [];
+        var drift = offsets is null && isSettled ? effects.SelectMany(effect => DeltasOf(effect, connector, view)) : [];
         var comparison = new Comparison(effects, [.. drift])
         {
             Block = PreservedConfig.CheckAvailable(connector, view)

@@ -95,6 +95,25 @@ public sealed class ExternalConnectorTests : ServiceScenario
         });
 
     [Fact]
+    public void Edit_of_a_masked_value_is_not_ready_until_its_write_succeeds() =>
+        Platform.Run(async () =>
+        {
+            await CommitAsync(Service(Legacy), Connector(Export));
+            var masked = (await FindAsync(Export))!.Config.SetItem("table", "********");
+            await Connect.ConfigureConnectorAsync(Export.Name, masked, default);
+
+            Connect.FailsUpdates = true;
+            await CommitAsync(Service(Legacy), Connector(Export, table: "loans"));
+            await Platform.WaitAsync(minutes: 2);
+            Assert.False((await Platform.FindAsync(Export))!.IsConditionTrue("Ready"));
+
+            Connect.FailsUpdates = false;
+            await Platform.WaitAsync(minutes: 10);
+            Assert.Equal("loans", (await FindAsync(Export))!.Config["table"]);
+            await AssertReasonAsync(Export, "Ready", "ConnectorReady");
+        });
+
+    [Fact]
     public void Observe_reports_drift_and_neither_restarts_nor_deletes() =>
         Platform.Run(async () =>
         {
