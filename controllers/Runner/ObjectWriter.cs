@@ -86,6 +86,19 @@ internal sealed class ObjectWriter(
         {
             throw new AdmissionDeniedException(rejection);
         }
+        catch (KubernetesApiException failure)
+            when (effect.Desired.Key.Type.Group != ResourceKinds.Group
+                && GatedFields.DescribeUnknown(effect.Desired.Key, failure.Message) is { } message
+            )
+        {
+            // The server responds with 500, and the preflight sends no dry run for most objects.
+            throw new KubernetesApiException(
+                HttpStatusCode.BadRequest,
+                GatedFields.FieldNotSupported,
+                message,
+                failure
+            );
+        }
     }
 
     /// <summary>Returns whether admission allows the write of a GitOpsKafka resource as a dry run.</summary>

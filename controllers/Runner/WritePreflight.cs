@@ -42,22 +42,37 @@ internal sealed class WritePreflight(IKubernetesApi kubernetes)
         CancellationToken cancellationToken
     )
     {
-        if (!GatedFields.ExistIn(desired))
+        if (!isRecreated && !GatedFields.ExistIn(desired))
             return null;
         var live = await kubernetes.GetAsync(desired.Key, cancellationToken);
-        // The server evidently stores these fields, and the dry run of a second object could exceed a quota.
-        if (live is not null && GatedFields.AreStoredIn(live, desired))
+        // The server evidently stores these fields. A recreation deletes the object, so it is always checked.
+        if (!isRecreated && live is not null && GatedFields.AreStoredIn(live, desired))
             return null;
         var probe = desired.ToNode();
         // The server would reject a change of the immutable fields under the existing name.
         if (isRecreated)
             probe["metadata"]!["name"] = $"{desired.Key.Name}--dry-run";
-        var response = await kubernetes.ApplyAsync(
-            KubeObject.Of(desired.Key.Type, probe),
-            new ApplyOptions(MetadataKeys.FieldManager, DryRun: true),
-            cancellationToken
-        );
-        return GatedFields.DescribeDropped(desired, response, live);
+        try
+        {
+            var response = await kubernetes.ApplyAsync(
+                KubeObject.Of(desired.Key.Type, probe),
+                new ApplyOptions(MetadataKeys.FieldManager, DryRun: true),
+                cancellationToken
+            );
+            return GatedFields.DescribeDropped(desired, response, live);
+        }
+        catch (KubernetesApiException failure)
+            when (GatedFields.DescribeUnknown(desired.Key, failure.Message) is { } message)
+        {
+            // The server responds with 500, which would otherwise be retried forever.
+            return message;
+        }
+        catch (KubernetesApiException failure)
+            when (isRecreated && failure.Message.Contains("exceeded quota", StringComparison.Ordinal))
+        {
+            // Only the probe is a second object. The server checks quotas last, so the probe has passed validation.
+            return null;
+        }
     }
 
     private static bool IsResource(KubeObject desired) => desired.Key.Type.Group == ResourceKinds.Group;

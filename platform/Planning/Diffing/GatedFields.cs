@@ -71,12 +71,20 @@ public static partial class GatedFields
         return messages.FirstOrDefault();
     }
 
+    /// <summary>Returns the message for an error about a field that the server does not know, or null.</summary>
+    public static string? DescribeUnknown(ObjectKey key, string error) =>
+        UnknownField().Match(error).Groups["path"] is { Success: true, Value: var path }
+            ? $"the API server does not know {path} of {key}; {RemedyFor(ListKey().Replace(path, ""))}"
+            : null;
+
     private static string RemedyFor(string path)
     {
         var edit = path.EndsWith(ImageVolumePath, StringComparison.Ordinal)
             ? "use delivery: InitContainer for a plugin image, remove any other image volume"
             : "remove the field from the manifest";
-        return $"{edit}, or use a Kubernetes version with the feature gate {GateOf(path)} enabled";
+        return GateOf(path) is { } gate
+            ? $"{edit}, or use a Kubernetes version with the feature gate {gate} enabled"
+            : $"{edit}, or upgrade Kubernetes";
     }
 
     /// <summary>Returns one path for each occurrence of a gated field.</summary>
@@ -98,4 +106,7 @@ public static partial class GatedFields
 
     [GeneratedRegex(@"\[[^\]]*\]")]
     private static partial Regex ListKey();
+
+    [GeneratedRegex(@"\s\.(?<path>\S+): field not declared in schema", RegexOptions.ExplicitCapture)]
+    private static partial Regex UnknownField();
 }

@@ -3,6 +3,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Tests.Integration.Applying;
 
@@ -45,19 +46,18 @@ public sealed class GatedFieldTests(BareApiServer server)
     }
 
     [SkippableFact]
-    public async Task Recreation_without_a_new_gated_field_sends_no_dry_run()
+    public async Task Unknown_field_fails_a_recreation_and_a_write()
     {
-        var (_, api) = await server.GetAsync();
-        var desired = Render(
-            "resizable",
-            "",
-            """{}, "resizePolicy": [{"resourceName": "cpu", "restartPolicy": "NotRequired"}]"""
-        );
-        await api.ApplyAsync(desired, ObjectWriter.Options, default);
-        var requests = api.RequestCount;
+        var writer = new ObjectWriter((await server.GetAsync()).Api);
+        var desired = Render("unknown", "", """{"preSleep": {}}""");
 
-        Assert.Null(await new WritePreflight(api).FindUnsupportedAsync(desired, isRecreated: true, default));
-        Assert.Equal(requests + 1, api.RequestCount);
+        var message = await writer.Preflight.FindUnsupportedAsync(desired, isRecreated: true, default);
+        var failure = await Assert.ThrowsAsync<KubernetesApiException>(() =>
+            writer.ApplyAsync(new Effect.ApplyObject(desired, Exists: false, []), default)
+        );
+
+        Assert.Contains(".lifecycle.preSleep of StatefulSet/default/unknown", message);
+        Assert.Equal((GatedFields.FieldNotSupported, message), (failure.Reason, (string?)failure.Message));
     }
 
     private static KubeObject Render(string name, string volumes, string lifecycle)

@@ -199,7 +199,7 @@ internal static class ReasonsPage
         ],
         [
             "FieldNotSupported",
-            "The API server drops a field of a generated object because its feature gate is off.",
+            "The API server does not know a field of a generated object, or drops it because its feature gate is off.",
             "Remove the field that the message names, or enable its feature gate. For a plugin image, use "
                 + "`delivery: InitContainer`.",
         ],

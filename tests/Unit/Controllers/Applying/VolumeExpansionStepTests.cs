@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Net;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
@@ -96,6 +97,7 @@ public sealed class VolumeExpansionStepTests
 
         Assert.Equal(
             [
+                $"apply {Brokers}--dry-run",
                 "apply KafkaCluster/streaming/orders",
                 "apply PersistentVolumeClaim/streaming/data-0-orders-brokers-0",
                 "apply PersistentVolumeClaim/streaming/data-0-orders-brokers-1",
@@ -139,6 +141,45 @@ public sealed class VolumeExpansionStepTests
             Assert.Contains("set allowVolumeExpansion: true", outcome.Message);
             Assert.All(await DescribePvcsAsync(platform), pvc => Assert.EndsWith("1Gi of 1Gi", pvc));
         });
+
+    [Fact]
+    public void Unknown_field_fails_the_change_before_the_StatefulSet_is_deleted() =>
+        Run(async platform =>
+        {
+            const string Error =
+                "failed to create typed patch object: .spec.template.spec.future: field not declared in schema";
+            var uid = (await platform.Api.GetAsync(Brokers, default))!.Uid;
+            var api = FailDryRun(platform, HttpStatusCode.InternalServerError, Error);
+
+            var outcome = Assert.IsType<Outcome.Failed>(await ApplyAsync(platform, api, Cluster("2Gi")));
+
+            Assert.Equal("FieldNotSupported", outcome.Reason);
+            Assert.Contains("does not know spec.template.spec.future", outcome.Message);
+            Assert.Equal(uid, (await platform.Api.GetAsync(Brokers, default))!.Uid);
+        });
+
+    [Fact]
+    public void Quota_on_the_number_of_StatefulSets_does_not_block_the_expansion() =>
+        Run(async platform =>
+        {
+            var podsBefore = await GetPodUidsAsync(platform);
+            var api = FailDryRun(platform, HttpStatusCode.Forbidden, "exceeded quota: count/statefulsets.apps=1");
+
+            Assert.IsType<Outcome.Applied>(await ApplyAsync(platform, api, Cluster("2Gi")));
+
+            await AssertExpandedAsync(platform, podsBefore);
+        });
+
+    private static InterceptingKubernetesApi FailDryRun(SimulatedPlatform platform, HttpStatusCode status, string error)
+    {
+        return new InterceptingKubernetesApi(platform.Api, Fail, null);
+
+        void Fail(string write)
+        {
+            if (write.EndsWith("--dry-run", StringComparison.Ordinal))
+                throw new KubernetesApiException(status, $"{status}", error);
+        }
+    }
 
     private static void CancelOnOrphanDelete(string write, CancellationTokenSource superseded)
     {
