@@ -24,9 +24,8 @@ internal sealed class AvroDefaults(AvroSchema schema)
         || schema.Resolve(type) switch
         {
             AvroType.Primitive primitive => IsPrimitive(primitive.Name, value),
-            AvroType.Enumeration enumeration => value.ValueKind == JsonValueKind.String
-                && enumeration.Symbols.Contains(value.GetString()!, StringComparer.Ordinal),
-            AvroType.Fixed => value.ValueKind == JsonValueKind.String,
+            // The Java parser accepts a text that is no symbol of the enum, so registries have such schemas.
+            AvroType.Enumeration or AvroType.Fixed => value.ValueKind == JsonValueKind.String,
             // Avro 1.12 accepts any branch, and earlier versions only the first.
             AvroType.Union union => union.Branches.Any(branch => Accepts(branch, value, depth + 1)),
             AvroType.Collection { Name: "array" } array => value.ValueKind == JsonValueKind.Array
