@@ -104,7 +104,8 @@ internal sealed class SchemaIdTracker(
             ids[id] = new SchemaIdStatus
             {
                 Id = id,
-                Version = Math.Max(subjectVersion, known?.Version ?? 0),
+                // References resolve to the version of the current ID, which is lower after a hard deletion.
+                Version = id == registration.Id ? registration.Version : Math.Max(subjectVersion, known?.Version ?? 0),
                 Fingerprint = known?.Fingerprint
                     ?? (await registry.ReadSchemaAsync(id, schema.SubjectName, cancellationToken))?.Fingerprint,
             };

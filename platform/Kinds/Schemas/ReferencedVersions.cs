@@ -75,8 +75,8 @@ public static class ReferencedVersions
         return change with { Blocked = new BlockReason(OrderingBlocks.ReferenceChangePending, message) };
 
         bool IsUnsettled(string subject) =>
-            SchemasOf(subject, schema, related).Select(other => observed.Find(other.Key)!).ToList() is [_, ..] lives
-            && lives.TrueForAll(live => ReconcileProgress.IsReconciling(live) || live.IsConditionTrue("Stalled"));
+            SchemasOf(subject, schema, related).ToList() is [_, ..] others
+            && others.TrueForAll(other => AwaitsRegistration(other, observed));
     }
 
     /// <summary>Returns a subject that the schema follows and that one of the changes may register, or null.</summary>
@@ -90,6 +90,15 @@ public static class ReferencedVersions
                     && MayRegister(change)
                 )
             );
+
+    /// <summary>Also detects a pending change of a Schema that kubectl manages, which is no desired change.</summary>
+    private static bool AwaitsRegistration(Schema schema, ObservedState observed)
+    {
+        var live = observed.Find(schema.Key)!;
+        return ReconcileProgress.IsReconciling(live)
+            || live.IsConditionTrue("Stalled")
+            || !schema.AsRecorded().Spec.References.SequenceEqual(schema.Resolve(observed).Spec.References);
+    }
 
     private static bool MayRegister(Change change) => SchemaKind.Instance.NeedsValidation(change);
 

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Resources;
@@ -92,6 +93,39 @@ public sealed class SchemaReferenceTests : ServiceScenario
             await AssertReferencedAsync(Orders, 1, 2);
         });
 
+    [Theory]
+    [InlineData(Own)]
+    [InlineData(External)]
+    public void Reference_follows_an_ID_that_has_a_lower_version_after_a_hard_deletion(string kind) =>
+        Run(kind, async () =>
+        {
+            await CommitSchemasAsync(Subject(Cities, "a"), Subject(Addresses, "a"));
+            await CommitSchemasAsync(Subject(Cities, "a"), Subject(Addresses, "b"));
+
+            Registry.Subjects[Addresses.Name].Clear();
+            await RegisterAddressAsync("b");
+            await Platform.WaitAsync(minutes: 5);
+
+            await CommitSchemasAsync(Subject(Cities, "a"), Subject(Addresses, "b"), Subject(Orders, "a", "addresses"));
+            await AssertReferencedAsync(Orders, 1);
+        });
+
+    [Theory]
+    [InlineData(Own)]
+    [InlineData(External)]
+    public void Schemas_that_kubectl_manages_are_registered_in_order(string kind) => Run(kind, async () =>
+        {
+            foreach (var description in new[] { "a", "b" })
+            {
+                await ApplyAsync(Cities, description);
+                await ApplyAsync(Addresses, "address", Cities);
+                await ApplyAsync(Orders, description, Addresses);
+                await Platform.WaitAsync(minutes: 5);
+            }
+
+            await AssertReferencedAsync(Orders, 1, 2);
+        });
+
     private static string Text(string description) => $$"""{"type": "string", "description": "{{description}}"}""";
 
     private void Run(string kind, Func<Task> scenario)
@@ -126,6 +160,21 @@ public sealed class SchemaReferenceTests : ServiceScenario
             $"schemaRegistryRef: {{kind: {_key.Kind}, name: shop}}, type: JSON, schema: '{Text(description)}'"
                 + (reference is null ? "" : $", references: [{{name: part.json, subject: {reference}}}]")
         );
+
+    private Task ApplyAsync(ResourceKey key, string description, ResourceKey? followed = null)
+    {
+        var references = followed is null
+            ? ""
+            : $$""", "references": [{"name": "part.json", "subject": "{{followed.Name}}"}]""";
+        return Platform.ApplyAsync(
+            ResourceKinds.Schemas,
+            $$"""
+            {"metadata": {"name": "{{key.Name}}", "namespace": "streaming"},
+             "spec": {"schemaRegistryRef": {"kind": "{{_key.Kind}}", "name": "shop"}, "type": "JSON",
+               "schema": {{JsonSerializer.Serialize(Text(description))}} {{references}} } }
+            """
+        );
+    }
 
     private Task RegisterAddressAsync(string description) =>
         Registry.RegisterAsync(
