@@ -349,7 +349,11 @@ internal sealed class CredentialReconciler(
             return new(existing ?? new UserCredential.WithPassword(Password.Create()));
         var passwordSecret = await kubernetes.GetAsync(UserSecrets.KeyOf(user, reference.Name), cancellationToken);
         if (SecretText.Read(passwordSecret, reference.Key) is { Length: > 0 } text)
-            return CheckProvided(run, user, new Password(text), (existing as UserCredential.WithPassword)?.Password);
+        {
+            var stored = (existing as UserCredential.WithPassword)?.Password;
+            return await CheckProvidedAsync(run, user, new Password(text), stored, access, cancellationToken);
+        }
+
         return new StepResult.Requeue(
             "PasswordNotFound",
             $"the password of {user.Key} was not found in key {reference.Key} of Secret {reference.Name}"
@@ -361,22 +365,29 @@ internal sealed class CredentialReconciler(
     /// the change of a live user may revoke access.
     /// </summary>
     /// <param name="current">The password in the user's Secret; null if there is none, or if it must be replaced.</param>
-    private static Awaited<UserCredential> CheckProvided(
+    private async Task<Awaited<UserCredential>> CheckProvidedAsync(
         UserRun run,
         KafkaUser user,
         Password provided,
-        Password? current
+        Password? current,
+        ClientAccess access,
+        CancellationToken cancellationToken
     )
     {
         run.PasswordProblem = null;
         if (ScramCredentials.FindPasswordProblem(provided) is not { } problem)
             return new(new UserCredential.WithPassword(provided));
 
+        // At an adoption or a rebuild, only a login shows that clients may already use this password.
+        var isNew = user.Status?.UserName is null;
+        if (isNew && await verifier.IsAcceptedAsync(user, provided, access, cancellationToken))
+            return new(new UserCredential.WithPassword(provided));
+
         var reference = user.Spec.Authentication!.Password!.SecretKeyRef;
         var message =
             $"the password in key {reference.Key} of Secret {reference.Name} {problem}, so most clients could not log "
             + "in; store only the password, for example with kubectl create secret --from-literal";
-        if (current is null && user.Status?.UserName is null)
+        if (current is null && isNew)
             return new StepResult.Requeue(ScramCredentials.CredentialInvalid, message);
 
         // A user that is ready with this password may have clients that send it unchanged.

@@ -44,6 +44,21 @@ public sealed class InvalidPasswordTests
     [Theory]
     [InlineData(null)]
     [InlineData("5m")]
+    public void Adoption_accepts_such_a_password_if_Kafka_already_has_it(string? gracePeriod) =>
+        _fixture.Users.Run(async () =>
+        {
+            await _fixture.Users.Kafka.SetPasswordAsync("checkout", new Password("pencil\n"), 4096, default);
+            await ProvideAsync("pencil\n");
+
+            await _fixture.ApplyAsync(User(gracePeriod));
+            await _fixture.ApplyAsync(User(gracePeriod, "payments"));
+
+            Assert.True(await _fixture.WorksAsync(new("checkout", "pencil\n"), "payments"));
+        });
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("5m")]
     public void Live_user_keeps_its_password_and_gets_its_new_ACLs(string? gracePeriod) =>
         _fixture.Run(User(gracePeriod), async () =>
         {
