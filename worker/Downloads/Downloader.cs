@@ -45,14 +45,14 @@ internal sealed class Downloader(Func<string, string?> variable, TextWriter log,
             try
             {
                 await InstallAsync(download, timeout.Token);
-                await log.WriteLineAsync($"Installed {download.Name} in {download.Path}");
+                await log.WriteLineAsync($"Installed {download.Name} in {download.Path}", cancellationToken);
             }
             catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
             {
                 // The path and the query of a URL can contain a token too.
                 var server = Uri.TryCreate(download.Url, UriKind.Absolute, out var url) ? url.Authority : "its URL";
                 var message = $"cannot download {download.Name} from {server}: {Describe(failure)}";
-                await log.WriteLineAsync(message);
+                await log.WriteLineAsync(message, cancellationToken);
                 await File.WriteAllTextAsync(reportFile, message, cancellationToken);
                 if (!download.IsOptional)
                     return 1;
@@ -150,7 +150,7 @@ internal sealed class Downloader(Func<string, string?> variable, TextWriter log,
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            await log.WriteLineAsync($"Failed to read the copy of {download.Name}: {failure.Message}");
+            await log.WriteLineAsync($"Failed to read the copy of {download.Name}: {failure.Message}", cancellationToken);
             return false;
         }
     }
@@ -166,7 +166,7 @@ internal sealed class Downloader(Func<string, string?> variable, TextWriter log,
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            await log.WriteLineAsync($"Failed to keep a copy of {download.Name}: {failure.Message}");
+            await log.WriteLineAsync($"Failed to keep a copy of {download.Name}: {failure.Message}", cancellationToken);
         }
     }
 

@@ -147,7 +147,7 @@ public sealed class StatusTransitionTests(BareApiServer server, ITestOutputHelpe
 
     private static async Task<List<string>> FindFailuresAsync(
         ControlPlane plane,
-        IKubernetesApi api,
+        KubernetesHttpApi api,
         List<Transition> transitions,
         string prefix,
         bool isClientSide

@@ -29,7 +29,7 @@ internal static class LibraryManifests
                 storage: {volumes: [{id: 0, size: "{{size}}"}], reclaimPolicy: Delete}
                 resources: {requests: {cpu: 50m, memory: 384Mi} }
                 jvm: {heap: 256Mi}
-              config: {default.replication.factor: 1, offsets.topic.replication.factor: 1}
+              config: {auto.create.topics.enable: true, default.replication.factor: 1, offsets.topic.replication.factor: 1}
 
             """;
 

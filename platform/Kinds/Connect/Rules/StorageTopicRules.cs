@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Topics.Rules;
@@ -47,7 +48,7 @@ internal static class StorageTopicRules
     /// Includes the names that <c>spec.config</c> sets as a worker's properties file does. CN-04 tells the author to
     /// move them to their fields, and the author should see all errors at once.
     /// </summary>
-    private static IEnumerable<StorageTopic> IntendedTopics(KafkaConnect connect)
+    private static ImmutableArray<StorageTopic> IntendedTopics(KafkaConnect connect)
     {
         var (spec, config) = (connect.Spec, new Settings(connect.Spec.Config));
         var intended = spec with
