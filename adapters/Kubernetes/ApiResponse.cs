@@ -41,16 +41,18 @@ internal sealed record ApiResponse(HttpStatusCode Status, byte[] Body)
             status.TryGetProperty("code", out var codeElement) && codeElement.TryGetInt32(out var number)
                 ? (HttpStatusCode)number
                 : fallbackCode;
+        var causes = status.At("details", "causes").Items().ToList();
+        // Kubernetes 1.36 forbids a resize that exceeds the machine. Unlike a quota, that concerns only this pod, so it
+        // counts as invalid. Source: https://github.com/kubernetes/kubernetes/pull/136043.
+        if (causes.Exists(cause => cause.Text("reason") == "NodeCapacity"))
+            code = HttpStatusCode.UnprocessableEntity;
         return KubernetesApiException.FromResponse(
             code,
             status.Text("reason") ?? code.ToString(),
             status.Text("message") ?? $"the API server returned HTTP {(int)code}",
-            InvalidFields(status)
+            causes.Select(cause => cause.Text("field"))
         );
     }
-
-    private static IEnumerable<string?> InvalidFields(JsonElement status) =>
-        status.At("details", "causes").Items().Select(cause => cause.Text("field"));
 
     private KubernetesApiException FromText()
     {

@@ -32,7 +32,8 @@ internal sealed class ConnectController(
     public async Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken)
     {
         var connect = (KafkaConnect)run.Desired.Value;
-        var includesPods = connect.Spec.Logging is not null || run.Requests<SetLogLevels>();
+        var hasDownloads = connect.Spec.Plugins.Count > 0 || connect.Spec.Metrics is { JmxExporter: true };
+        var includesPods = hasDownloads || connect.Spec.Logging is not null || run.Requests<SetLogLevels>();
         var observed = await observer.ObserveConnectAsync(connect, includesPods, cancellationToken);
         if (UnmanagedResources.IsSuperseded(run.Desired, observed))
             return new StepResult.Done(new Outcome.Superseded(0));

@@ -23,7 +23,7 @@ internal sealed class ObjectWriter(
 {
     public static ApplyOptions Options { get; } = new(MetadataKeys.FieldManager);
 
-    public WritePreflight Preflight { get; } = new(kubernetes);
+    public WritePreflight Preflight { get; } = new(kubernetes, images);
 
     /// <exception cref="ArgumentException">The effect does not write an object.</exception>
     public Task WriteAsync(Effect effect, CancellationToken cancellationToken) =>
@@ -62,12 +62,7 @@ internal sealed class ObjectWriter(
     /// </exception>
     public async Task<KubeObject> ApplyAsync(Effect.ApplyObject effect, CancellationToken cancellationToken)
     {
-        if (
-            images is not null
-            && DownloadImage.IsUnresolved(effect.Desired)
-            && await images.ReadAsync(cancellationToken) is { } image
-        )
-            effect = effect with { Desired = DownloadImage.Set(effect.Desired, image.Name) };
+        effect = effect with { Desired = await Preflight.ResolveImageAsync(effect.Desired, cancellationToken) };
         if (effect.TakesOwnership)
             await TakeOverAsync(effect.Desired.Key, cancellationToken);
         var owner = WriteScope.Current?.Run is ChangeRun run && run.Resource.Key == effect.Desired.Key ? run : null;

@@ -12,10 +12,11 @@ namespace GitOpsKafka.Controllers.Runner;
 /// Checks the generated objects of a change before the first of them is written. A later failure could leave a
 /// ConfigMap that names a missing plugin, or a deleted StatefulSet that cannot be recreated. Thread-safe.
 /// </summary>
-internal sealed class WritePreflight(IKubernetesApi kubernetes)
+/// <param name="images">Resolves the <see cref="DownloadImage"/>. Null omits that.</param>
+internal sealed class WritePreflight(IKubernetesApi kubernetes, WorkerImageReader? images = null)
 {
     /// <exception cref="KubernetesApiException">
-    /// The API server does not store a field, or a StatefulSet would use a foreign object.
+    /// The API server does not store a field, a StatefulSet would use a foreign object, or an image is unknown.
     /// </exception>
     public async Task CheckAsync(ChangeRun run, IReadOnlyList<Effect> effects, CancellationToken cancellationToken)
     {
@@ -27,12 +28,29 @@ internal sealed class WritePreflight(IKubernetesApi kubernetes)
             var desired = (effect as Effect.ApplyObject)?.Desired ?? (effect as Effect.ReplaceObject)?.Desired;
             if (desired is null || IsResource(desired) || run.CheckedWrites.Contains(effect.Describe()))
                 continue;
+            desired = await ResolveImageAsync(desired, cancellationToken);
             if (desired.Key.Type == ResourceType.StatefulSets)
                 await new OwnershipCheck(kubernetes).RequireAsync(desired.Key, desired, cancellationToken);
             if (await FindUnsupportedAsync(desired, effect is Effect.ReplaceObject, cancellationToken) is { } message)
                 throw new KubernetesApiException(HttpStatusCode.BadRequest, GatedFields.FieldNotSupported, message);
             run.CheckedWrites.Add(effect.Describe());
         }
+    }
+
+    /// <summary>Returns the object with the image of the worker in place of the placeholder, if it has one.</summary>
+    /// <exception cref="KubernetesApiException">The object needs that image, and it is unknown.</exception>
+    public async Task<KubeObject> ResolveImageAsync(KubeObject desired, CancellationToken cancellationToken)
+    {
+        if (images is null || !DownloadImage.IsUnresolved(desired))
+            return desired;
+        if (await images.ReadAsync(cancellationToken) is { } image)
+            return DownloadImage.Set(desired, image.Name);
+        throw new KubernetesApiException(
+            HttpStatusCode.BadRequest,
+            "ImageUnknown",
+            $"{desired.Key} needs the image of GitOpsKafka to download plugins or the JMX exporter, and the worker "
+                + "cannot read it from the StatefulSet gitopskafka-worker; set Worker:Image"
+        );
     }
 
     /// <returns>The message for a field that the API server would not store, or null.</returns>

@@ -18,7 +18,7 @@ internal sealed record ChildDifference(KubeObject Desired, KubeObject? Live, Imm
         var desired = AdmissionMutations.KeepRecord(IgnoredFields.KeepLive(rendered, live, detection), live);
         var deltas = ObjectDiff
             .Between(desired, live, MetadataKeys.FieldManager, MetadataKeys.Provenance)
-            .RemoveAll(delta => DownloadImage.IsPending(delta, live));
+            .RemoveAll(delta => DownloadImage.IsPending(delta, live, observed));
         return new ChildDifference(desired, live, AdmissionMutations.Except(deltas, live))
         {
             Additions = StatefulSetAdditions.Of(desired, live),

@@ -21,11 +21,11 @@ public static class DownloadContainer
     /// <summary>Stands for the image of the worker, which the worker inserts when it writes the template.</summary>
     internal const string UnresolvedImage = "gitopskafka";
 
+    /// <summary>The variable that repeats the image, because mutating admission may rewrite the image itself.</summary>
+    internal const string ImageVariable = "GITOPSKAFKA_IMAGE";
+
     /// <summary>The key of the list of downloads in the ConfigMap.</summary>
     internal const string File = "downloads.json";
-
-    /// <summary>Kubernetes cannot resize an init container, so a larger request would outlast a resize.</summary>
-    private static readonly ResourceQuantity MaxCpu = new("500m");
 
     internal static string RenderFile(IEnumerable<Download> downloads) =>
         JsonSerializer.Serialize(downloads, ResourceJson.Options) + "\n";
@@ -43,21 +43,9 @@ public static class DownloadContainer
             ImagePullPolicy = "IfNotPresent",
             // The entry point of the image is dotnet.
             Args = ["/app/GitOpsKafka.Worker.dll", Command, $"{ConfigFiles.Folder}/{File}"],
-            Resources = resources is null
-                ? null
-                : new V1ResourceRequirements
-                {
-                    Requests = LimitCpu(resources.Requests),
-                    Limits = LimitCpu(resources.Limits),
-                },
+            Env = [new V1EnvVar { Name = ImageVariable, Value = UnresolvedImage }],
+            Resources = resources,
             SecurityContext = PodSecurity.ContainerContext(),
             VolumeMounts = [PodParts.Mount("config", ConfigFiles.Folder), PodParts.Mount("tmp", "/tmp"), .. mounts],
         };
-
-    private static Dictionary<string, ResourceQuantity>? LimitCpu(IDictionary<string, ResourceQuantity>? amounts) =>
-        amounts?.ToDictionary(
-            amount => amount.Key,
-            amount => amount.Key == "cpu" && amount.Value.ToDecimal() > MaxCpu.ToDecimal() ? MaxCpu : amount.Value,
-            StringComparer.Ordinal
-        );
 }

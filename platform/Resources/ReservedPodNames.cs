@@ -25,6 +25,7 @@ public static class ReservedPodNames
         "LOG_DIR",
         "LOGGING_OPTIONS",
         "HEAP_OPTIONS",
+        "GITOPSKAFKA_IMAGE",
         "GITOPSKAFKA_JVM_OPTIONS",
         "METRICS_JAR",
         "KAFKA_HEAP_OPTS",

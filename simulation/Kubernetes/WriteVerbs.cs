@@ -18,8 +18,8 @@ internal sealed class WriteVerbs(
     TimeProvider clock
 )
 {
-    /// <summary>Returns why admission denies the resize of a pod, as a quota would, or null to allow it.</summary>
-    public Func<KubeObject, string?> FindResizeDenial { get; set; } = static _ => null;
+    /// <summary>Returns the rejection of the resize of a pod, such as that of a quota, or null to allow it.</summary>
+    public Func<KubeObject, KubernetesApiException?> FindResizeDenial { get; set; } = static _ => null;
 
     public KubeObject Create(KubeObject desired, SimulatedUser user, string manager, bool isDryRun = false)
     {
@@ -103,7 +103,7 @@ internal sealed class WriteVerbs(
             throw ApiErrors.BadRequest("an empty namespace may not be set during creation");
         var request = new WriteRequest(options.FieldManager, options.IsResize ? "resize" : "", user, options.DryRun);
         if (options.IsResize && FindResizeDenial(desired) is { } denial)
-            throw new KubernetesApiException(HttpStatusCode.Forbidden, "Forbidden", denial);
+            throw denial;
         if (options.IsMergePatch)
             return Merge(desired, request);
         var traits = KindTraits.Of(key.Type);

@@ -1,3 +1,4 @@
+using System.Net;
 using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Gating;
@@ -81,13 +82,17 @@ internal sealed class ResizeStep(
         return true;
     }
 
+    /// <exception cref="KubernetesApiException">
+    /// The resize is forbidden. The change then fails, because a quota or a LimitRange would refuse a new pod too.
+    /// </exception>
     private async Task RequestAsync(ClusterRun run, PodResize resize, CancellationToken cancellationToken)
     {
         try
         {
             await kubernetes.ApplyAsync(resize.ToResizePatch(), ApplyOptions.Resize, cancellationToken);
         }
-        catch (KubernetesApiException rejection) when (rejection.IsRejection)
+        catch (KubernetesApiException rejection)
+            when (rejection is { IsRejection: true, Status: not HttpStatusCode.Forbidden })
         {
             await FallBackAsync(run, resize, $"Kubernetes has rejected it ({rejection.Message})", cancellationToken);
         }

@@ -93,7 +93,13 @@ internal sealed class ReplayProcesses(
         );
         await AddProcessAsync(
             "worker",
-            ["--Worker:Name=worker-0", "--HealthChecks:MaxDiskUsage=1", $"--Pump:GroupId={_name}", .. WorkerIntervals]
+            [
+                "--Worker:Name=worker-0",
+                "--Worker:Image=registry.example.com/gitopskafka:0.1.0",
+                "--HealthChecks:MaxDiskUsage=1",
+                $"--Pump:GroupId={_name}",
+                .. WorkerIntervals,
+            ]
         );
         await Task.WhenAll(_processes.Select(process => process.StartWithoutReadinessAsync(default)));
         _recorder = await EventTopicRecorder.StartAsync(eventBroker.BootstrapServers, _name);

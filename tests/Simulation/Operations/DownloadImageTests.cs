@@ -28,19 +28,44 @@ public sealed class DownloadImageTests
             Assert.Equal([Upgraded], ImagesOfBrokers(cluster));
         });
 
-    [Fact]
-    public void Manual_change_of_the_image_is_replaced_with_the_image_of_the_worker() =>
+    [Theory]
+    [InlineData("other")]
+    [InlineData(Upgraded)]
+    public void Manual_change_of_the_image_is_replaced_with_the_image_of_the_worker(string image) =>
         RunAfterUpgrade(async cluster =>
         {
             await ApplyStatefulSetAsync(
                 cluster,
-                """
+                $$"""
                 {"metadata": {"name": "orders-brokers", "namespace": "streaming"},
-                 "spec": {"template": {"spec": {"initContainers": [{"name": "gitopskafka-download", "image": "other"}]}}}}
+                 "spec": {"template": {"spec": {
+                   "initContainers": [{"name": "gitopskafka-download", "image": "{{image}}"}] } } } }
                 """
             );
 
             await cluster.WaitUntilAsync(() => ImagesOfBrokers(cluster) is [Upgraded]);
+        });
+
+    [Fact]
+    public void Change_fails_before_any_write_until_the_image_is_known() =>
+        OperatedCluster.Run(Spec(hasExporter: false), async cluster =>
+        {
+            long[] Generations() => [.. cluster.All(ResourceType.StatefulSets).Select(live => live.Generation)];
+            var worker = new ObjectKey(ResourceType.StatefulSets, "gitopskafka", "gitopskafka-worker");
+            await cluster.Kubernetes.DeleteAsync(worker, null, default);
+            await cluster.WaitAsync(minutes: 1);
+            var generations = Generations();
+
+            await cluster.PushAsync(Spec());
+            await cluster.WaitUntilAsync(() => cluster.Status.Contains("set Worker:Image"));
+
+            Assert.Equal(generations, Generations());
+            Assert.All(cluster.All(ResourceType.ConfigMaps), files => Assert.Null(files.At("data", "downloads.json")));
+
+            await InstallAsync(cluster, Installed);
+            await cluster.AssertConvergesAsync();
+
+            Assert.Equal([Installed], ImagesOfBrokers(cluster));
         });
 
     private static void RunAfterUpgrade(Func<OperatedCluster, Task> scenario) =>

@@ -1,7 +1,9 @@
+using System.Net;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated;
 using GitOpsKafka.Tests.Support;
@@ -15,13 +17,15 @@ public sealed class ResizeTests
 
     [Theory]
     [InlineData(Small, Large, "CPU request 2")]
-    [InlineData(Small, Small + ", limits: {cpu: 3}", "CPU request 500m and limit 3")]
+    [InlineData(Small + ", limits: {cpu: 2}", Small + ", limits: {cpu: 3}", "CPU request 500m and limit 3")]
     [InlineData(
         "limits: {cpu: 1, memory: 2Gi}",
         "limits: {cpu: 1500m, memory: 2Gi}",
         "CPU request 1500m and limit 1500m"
     )]
     [InlineData(Small, "requests: {cpu: 2, memory: 3Gi}", null)]
+    [InlineData(Small, Small + ", limits: {cpu: 3}", null)]
+    [InlineData("requests: {memory: 2Gi}", Small, null)]
     [InlineData(Small + ", limits: {cpu: 3}", Small, null)]
     [InlineData(Small + ", limits: {cpu: 2, memory: 2Gi}", Large + ", limits: {cpu: 2, memory: 2Gi}", null)]
     [InlineData("", "requests: {cpu: 1}", null)]
@@ -84,15 +88,16 @@ public sealed class ResizeTests
     }
 
     [Theory]
-    [InlineData("exceeded quota", 0, 1)]
+    [InlineData("Invalid", 0, 1)]
     [InlineData("Infeasible", 0, 1)]
     [InlineData("Deferred", 2, 4)]
     public void Only_the_pod_that_cannot_be_resized_restarts(string cause, int minMinutes, int maxMinutes) =>
         OperatedCluster.Run(Spec(Small), async cluster =>
         {
             var (pods, stuck) = (cluster.UidsOf(ResourceType.Pods), cluster.Pod("brokers-1")!.Uid);
-            if (cause == "exceeded quota")
-                cluster.Kubernetes.Verbs.FindResizeDenial = pod => pod.Uid == stuck ? cause : null;
+            var invalid = new KubernetesApiException(HttpStatusCode.UnprocessableEntity, cause, cause);
+            if (cause == "Invalid")
+                cluster.Kubernetes.Verbs.FindResizeDenial = pod => pod.Uid == stuck ? invalid : null;
             else
                 cluster.Platform.Environment.Nodes.Kubelet.FindResizeObstacle = pod => pod.Uid == stuck ? cause : null;
             var start = cluster.Platform.Elapsed;
@@ -107,6 +112,29 @@ public sealed class ResizeTests
             Assert.Contains(cluster.All(ResourceType.Events), warning =>
                 warning.Json.Text("reason") == "ResizeFailed" && warning.Json.Text("message")!.Contains(cause)
             );
+        });
+
+    [Theory]
+    [InlineData(true, "500m")]
+    [InlineData(false, "2")]
+    public void Forbidden_resize_restarts_no_node_and_ends_with_a_revert_or_a_retry(bool isReverted, string cpu) =>
+        OperatedCluster.Run(Spec(Small), async cluster =>
+        {
+            var (pods, stuck) = (cluster.UidsOf(ResourceType.Pods), cluster.Pod("brokers-1")!.Uid);
+            var quota = new KubernetesApiException(HttpStatusCode.Forbidden, "Forbidden", "exceeded quota");
+            cluster.Kubernetes.Verbs.FindResizeDenial = pod => pod.Uid == stuck ? quota : null;
+
+            await cluster.PushAsync(Spec(Large));
+            await cluster.WaitUntilAsync(() => cluster.Live.IsConditionTrue("Stalled"));
+            Assert.Contains(quota.Message, cluster.Status);
+            if (isReverted)
+                await cluster.PushAsync(Spec(Small));
+            else
+                cluster.Kubernetes.Verbs.FindResizeDenial = _ => null;
+            await cluster.AssertConvergesAsync();
+
+            Assert.Equal([cpu, cpu, cpu], BrokerCpus(cluster));
+            Assert.Equal(pods, cluster.UidsOf(ResourceType.Pods));
         });
 
     [Fact]

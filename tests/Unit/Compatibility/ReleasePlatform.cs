@@ -157,6 +157,7 @@ internal sealed class ReleasePlatform : IAsyncDisposable
                     ["Git:CacheDirectory"] = Path.Combine(_folder.Path, "cache"),
                     ["Reconciler:ResyncInterval"] = "00:00:01",
                     ["Worker:Name"] = "worker-0",
+                    ["Worker:Image"] = "gitopskafka:test",
                     ["Pump:RevokeTimeout"] = "00:00:01",
                 }
             );

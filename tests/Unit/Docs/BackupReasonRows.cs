@@ -103,8 +103,8 @@ internal static class BackupReasonRows
         ],
         [
             "ImageUnknown",
-            "The StatefulSet of the worker, whose image the pods run, was not found.",
-            "Set `spec.image`.",
+            "The StatefulSet of the worker, whose image the pods run, was not found. Downloads need that image too.",
+            "Set `Worker:Image`, or the `spec.image` of a backup or a restore.",
         ],
         ["JobRunning", "The pods are restoring, or are copying the records for the first checkpoint.", "None."],
         [

@@ -11,7 +11,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 
 /// <summary>
 /// Finds the nodes whose CPU can change in place. Kubernetes rejects a resize that changes the QoS class of a pod, or
-/// that removes a request or a limit. Pure. Source: ValidatePodResize in Kubernetes 1.34. See decision 0097.
+/// that removes a request or a limit. Adding one is no resize either, because its revert would need a restart. Pure.
+/// Source: ValidatePodResize in Kubernetes 1.34. See decision 0097.
 /// </summary>
 internal static class NodeResizes
 {
@@ -60,7 +61,9 @@ internal static class NodeResizes
         if (
             pods.Count == 0
             || child?.Additions.Any(NodeRestarts.IsInPodTemplate) == true
-            || !deltas.TrueForAll(delta => delta.After is not null && CpuPathsOf(template).Contains(delta.Path))
+            || !deltas.TrueForAll(delta =>
+                delta is { Before: not null, After: not null } && CpuPathsOf(template).Contains(delta.Path)
+            )
         )
             return [];
 
@@ -68,14 +71,13 @@ internal static class NodeResizes
         var next = WithCpuOf(desired, template);
         if (QosOf(next) != QosOf(template))
             return [];
-        var (cpu, mark) = (CpuAmounts.OfKafka(next.At("spec", "containers").Items()), MarkOf(next));
+        var (cpu, mark) = (CpuAmounts.OfKafka(next.At("spec", "containers").Items()), MarkOf(template));
         return
         [
             .. from pod in pods
             where
                 !pod.Revision.StartsWith(MarkPrefix, StringComparison.Ordinal)
                 || pod.Revision.StartsWith(mark, StringComparison.Ordinal)
-                || pod.Revision.StartsWith(MarkOf(template), StringComparison.Ordinal)
             let key = new ObjectKey(ResourceType.Pods, live.Key.Namespace, pod.Name)
             select new PodResize(observed.Find(key)!, cpu, mark) { StatefulSet = deltas.Count == 0 ? live : null },
         ];

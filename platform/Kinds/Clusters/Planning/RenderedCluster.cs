@@ -4,6 +4,7 @@ using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 
@@ -45,10 +46,14 @@ internal sealed class RenderedCluster
     /// <param name="child">One of the <see cref="Objects"/>, or a variant of it.</param>
     public ChildDifference Compare(KubeObject child, ObservedState observed)
     {
+        var live = observed.Find(child.Key);
+        // This difference depends on the pods, so it is not cached.
+        if (live is not null && DownloadImage.IsUnavailable(live, observed))
+            return ChildDifference.Of(child, observed, _cluster.Spec.DriftDetection);
         if (
             _compared.TryGetValue(child.Key, out var last)
             && ReferenceEquals(last.Child, child)
-            && ReferenceEquals(last.Difference.Live, observed.Find(child.Key))
+            && ReferenceEquals(last.Difference.Live, live)
         )
             return last.Difference;
         var difference = ChildDifference.Of(child, observed, _cluster.Spec.DriftDetection);

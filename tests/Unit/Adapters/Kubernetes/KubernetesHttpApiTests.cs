@@ -163,6 +163,21 @@ public sealed class KubernetesHttpApiTests
         Assert.True(invalid is { IsRejection: true, Reason: "Invalid" });
     }
 
+    [Theory]
+    [InlineData("{}", HttpStatusCode.Forbidden)]
+    [InlineData("""{"causes":[{"reason":"NodeCapacity"}]}""", HttpStatusCode.UnprocessableEntity)]
+    public async Task Resize_beyond_the_machine_counts_as_invalid(string details, HttpStatusCode expected)
+    {
+        await using var server = await ApiServerFake.StartAsync((403, Status(403, "Forbidden", "too much", details)));
+        using var api = server.Connect();
+
+        var rejection = await Assert.ThrowsAsync<KubernetesApiException>(() =>
+            api.ApplyAsync(Topic("orders", "5"), Apply, default)
+        );
+
+        Assert.Equal(expected, rejection.Status);
+    }
+
     /// <summary>
     /// These are responses of an API server that checks the uid twice. In the last case, the recreated PVC is
     /// larger than the requested size.

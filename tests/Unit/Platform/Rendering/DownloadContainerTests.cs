@@ -56,22 +56,22 @@ public sealed class DownloadContainerTests
         );
 
         var container = pod.InitContainers.Single();
-        Assert.Equal(["HTTPS_PROXY", "SSL_CERT_FILE"], container.Env.Select(variable => variable.Name));
+        Assert.Equal(
+            [DownloadContainer.ImageVariable, "HTTPS_PROXY", "SSL_CERT_FILE"],
+            container.Env.Select(variable => variable.Name)
+        );
         Assert.Equal(["config", "tmp", "data", "ca"], container.VolumeMounts.Select(mount => mount.Name));
     }
 
     [Theory]
-    [InlineData("{}", "{}")]
-    [InlineData("""{"requests":{"cpu":"100m"}}""", """{"requests":{"cpu":"100m"}}""")]
-    [InlineData(
-        """{"limits":{"cpu":"4","memory":"8Gi"},"requests":{"cpu":"4","memory":"8Gi"}}""",
-        """{"limits":{"cpu":"500m","memory":"8Gi"},"requests":{"cpu":"500m","memory":"8Gi"}}"""
-    )]
-    public void Container_keeps_the_QoS_class_of_the_pod(string resources, string expected)
+    [InlineData("{}")]
+    [InlineData("""{"requests":{"cpu":"100m"}}""")]
+    [InlineData("""{"limits":{"cpu":"4","memory":"8Gi"},"requests":{"cpu":"4","memory":"8Gi"}}""")]
+    public void Container_has_the_resources_of_Kafka(string resources)
     {
         var (pod, _) = Render(brokers: $""" "resources":{resources} """);
 
-        Assert.Equal(expected, KubernetesJson.Serialize(pod.InitContainers.Single().Resources));
+        Assert.Equal(resources, KubernetesJson.Serialize(pod.InitContainers.Single().Resources));
     }
 
     private static (V1PodSpec Pod, JsonElement Files) Render(string brokers = "\"jvm\":{}", string metrics = "")
