@@ -641,7 +641,7 @@ spec:
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   extraEnv:
-                    description: Additional environment variables of the main container. As in a pod, $(NAME) refers to another variable and $$ stands for one dollar sign.
+                    description: Additional environment variables of the main container and of the container that downloads plugins and the JMX exporter. As in a pod, $(NAME) refers to another variable and $$ stands for one dollar sign.
                     type: array
                     items:
                       type: object
@@ -821,7 +821,7 @@ spec:
                     maxItems: 16
                     x-kubernetes-list-type: atomic
                   terminationGracePeriodSeconds:
-                    description: Time in seconds that a pod has to shut down, from 1 to 86400. Defaults to 600 for Kafka and ZooKeeper, at least 60 for Kafka Connect, and 30 for Karapace.
+                    description: Time in seconds that a pod has to shut down, from 1 to 86400. Defaults to 60 for Kafka and ZooKeeper (600 in a restart by the worker), at least 60 for Kafka Connect, and 30 for Karapace.
                     type: integer
                     format: int32
                     minimum: 1
