@@ -309,7 +309,7 @@ internal static partial class Log
         string explanation
     );
 
-    [LoggerMessage(2081, LogLevel.Warning, "Failed to read the worker's image from {StatefulSet}")]
+    [LoggerMessage(2171, LogLevel.Warning, "Failed to read the worker's image from {StatefulSet}")]
     public static partial void WorkerImageUnreadable(this ILogger logger, Exception exception, ObjectKey statefulSet);
 
     [LoggerMessage(2099, LogLevel.Warning, "Deleted {ResourceKey} without changing Kafka, because {Reason}")]

@@ -183,7 +183,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
     {
         var (spec, missing) = await _references.ResolveAsync(schema.Spec, cancellationToken);
         if (missing is not null)
-            throw ReferencedVersions.Missing(schema, missing);
+            throw ISchemaRegistry.MissingReference(schema, missing);
         var operation = $"register the schema of subject {schema.SubjectName}";
         var path = $"{RegistryCalls.PathOf(schema.SubjectName)}/versions";
         if (await calls.RequestAsync(operation, HttpMethod.Post, path, BodyOf(spec), cancellationToken) is null)

@@ -63,7 +63,7 @@ internal sealed class SchemaController(
         observed = await ids.AddFollowedAsync(schema, observed, cancellationToken);
         schema = schema.Resolve(observed);
         if (schema.Spec.References.FirstOrDefault(reference => reference.Version is null) is { } missing)
-            throw ReferencedVersions.Missing(schema, missing);
+            throw ISchemaRegistry.MissingReference(schema, missing);
 
         var registry = kafka.ForRegistry(schema.RegistryKey);
         if (policy.HasLimitedAccess)

@@ -27,7 +27,7 @@ internal sealed class SubjectLevelGuard(IKafkaAdminProvider kafka, TimeProvider 
         foreach (var reference in hasContext ? [] : schema.Spec.References)
         {
             if (await registry.FindIdAsync(reference.Subject, reference.Version!.Value, cancellationToken) is null)
-                throw ReferencedVersions.Missing(schema, reference);
+                throw ISchemaRegistry.MissingReference(schema, reference);
         }
 
         // A test can fail on an earlier version that a registration under NONE does not read.

@@ -66,7 +66,7 @@ public interface ISchemaRegistry
 
     /// <summary>
     /// Registers the schema as a version of its subject, unless it is already registered. Referenced schemas must be
-    /// registered first. While one is missing, the failure is <see cref="ReferencedVersions.Missing"/>.
+    /// registered first. While one is missing, the failure is <see cref="MissingReference"/>.
     /// </summary>
     Task RegisterAsync(Schema schema, CancellationToken cancellationToken);
 
@@ -81,4 +81,19 @@ public interface ISchemaRegistry
     /// </summary>
     /// <returns>False if the subject did not exist, or if it is kept because deleted schemas reference it.</returns>
     Task<bool> DeleteAsync(string subject, CancellationToken cancellationToken);
+
+    /// <summary>The failure is not a rejection, because a producer or another change may register the version.</summary>
+    static ServerApiException MissingReference(Schema schema, SchemaReference reference)
+    {
+        var problem = reference.Version is { } version
+            ? $"version {version} of subject {reference.Subject}, which is not in the registry; register that "
+                + "version, or omit the version of the reference to follow the Schema of that subject"
+            : $"subject {reference.Subject}, which no Schema has registered; declare that Schema, or set the version "
+                + "of the reference";
+        return new ServerApiException(isRejection: false, $"{schema.Key} references {problem}")
+        {
+            Server = Server,
+            Reason = ReferencedVersions.ReferenceNotRegistered,
+        };
+    }
 }

@@ -131,7 +131,7 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
                     ) is
                     { } missing
                 )
-                    throw ReferencedVersions.Missing(schema, missing);
+                    throw ISchemaRegistry.MissingReference(schema, missing);
                 if (ActiveVersions(subject).Any(version => version.Text == text))
                     return false;
                 var rootType = RootTypeOf(schema.Spec);

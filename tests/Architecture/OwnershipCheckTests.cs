@@ -19,6 +19,7 @@ public sealed class OwnershipCheckTests
     [
         // They forward the writes of others.
         "FaultyKubernetes",
+        "KillingKubernetes",
         "DelegatingKubernetesApi",
         "StatusRejectionReporter",
         // They only send dry runs.

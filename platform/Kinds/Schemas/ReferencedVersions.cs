@@ -1,7 +1,5 @@
-using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Schemas.Rules;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Schemas;
@@ -43,21 +41,6 @@ public static class ReferencedVersions
     /// <summary>Returns the value of <see cref="SchemaStatus.References"/> for a resolved schema.</summary>
     public static IReadOnlyList<SchemaReference>? ToStatus(Schema schema) =>
         schema.Spec.References.Count == 0 ? null : schema.Spec.References;
-
-    /// <summary>The failure is not a rejection, because a producer or another change may register the version.</summary>
-    public static ServerApiException Missing(Schema schema, SchemaReference reference)
-    {
-        var problem = reference.Version is { } version
-            ? $"version {version} of subject {reference.Subject}, which is not in the registry; register that "
-                + "version, or omit the version of the reference to follow the Schema of that subject"
-            : $"subject {reference.Subject}, which no Schema has registered; declare that Schema, or set the version "
-                + "of the reference";
-        return new ServerApiException(isRejection: false, $"{schema.Key} references {problem}")
-        {
-            Server = ISchemaRegistry.Server,
-            Reason = ReferenceNotRegistered,
-        };
-    }
 
     /// <summary>
     /// Blocks a registration until the schemas that it follows are registered. It would otherwise combine the new text

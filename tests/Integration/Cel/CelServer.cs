@@ -49,9 +49,9 @@ internal sealed class CelServer : IAsyncDisposable
     /// <param name="manifests">The CRDs, and optionally the admission policies, as YAML.</param>
     public static async Task<CelServer> StartAsync(IEnumerable<string> manifests)
     {
-        var dependencies = TestDependencies.Current;
-        Skip.If(dependencies.ControlPlaneSkipReason is not null, dependencies.ControlPlaneSkipReason);
-        var server = await ControlPlane.StartAsync(None, dependencies);
+        var skipReason = TestDependencies.Current.ControlPlaneSkipReason;
+        Skip.If(skipReason is not null, skipReason);
+        var server = await ControlPlane.StartAsync(None);
         try
         {
             (await server.Kubectl.ApplyAsync(string.Join("---\n", manifests), None)).EnsureSuccess();

@@ -125,8 +125,15 @@ public sealed class PolicyTests(ITestOutputHelper output)
         var live = new List<(string RuleId, Resource Resource)>();
         foreach (var example in RuleCases.All.Where(example => ruleIds.Contains(example.Id)))
         {
-            if (example.Bad.New is not { } resource || await IsRejectedAsync(resource))
+            if (example.Bad.New is not { } resource)
                 continue;
+            if (await IsRejectedAsync(resource))
+            {
+                // The structural schema has the same limit, so no such resource can be live.
+                ruleIds.Remove(example.Id);
+                continue;
+            }
+
             var isolatedNamespace = $"legacy-{live.Count}";
             live.Add((example.Id, InNamespace(isolatedNamespace, resource)));
             await server.CreateNamespaceAsync(isolatedNamespace);
@@ -165,6 +172,8 @@ public sealed class PolicyTests(ITestOutputHelper output)
     {
         await using var server = await CelServer.StartAsync(CelTests.Crds);
         (await server.Kubectl.ApplyAsync(UserManifest("scram-sha-512", "as-before"), None)).EnsureSuccess();
+        string[] patch = ["patch", "kafkauser/checkout", "--namespace=streaming", "--subresource=status", "--type=merge"];
+        await server.Kubectl.GetAsync(None, [.. patch, """--patch={"status": {"secret": "checkout"}}"""]);
         await EnforcePoliciesAsync(server);
 
         Assert.Contains("[KU-16]", (await DryRunAsync("as-before", "kubectl")).Error, StringComparison.Ordinal);

@@ -262,7 +262,7 @@ public sealed class UpgradeTests
         key == "login.properties" || key.StartsWith("orders-brokers-", StringComparison.Ordinal);
 
     private static bool IsKafkaNode(KubeObject live) =>
-        live.Label(MetadataKeys.Role) is "broker" or "controller" or "combined";
+        live.Label(MetadataKeys.Role) is "broker" or "controller" or "combined" or "zookeeper";
 
     /// <summary>The pods of backups and restores run the image of the worker, so every upgrade restarts them.</summary>
     private static bool RunsWorkerImage(KubeObject live) =>

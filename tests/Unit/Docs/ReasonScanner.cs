@@ -63,6 +63,7 @@ internal static partial class ReasonScanner
         "GroupsIncluded",
         "HealthChecks",
         "HistoryHealthy",
+        "IfNotPresent",
         "ImagePullBackOff",
         "ImplementationSpecific",
         "InvalidImageName",

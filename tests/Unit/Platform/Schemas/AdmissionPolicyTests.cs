@@ -37,13 +37,13 @@ public sealed class AdmissionPolicyTests
 
     /// <summary>No CEL transition rule of another kind allows reverting a change that was never applied.</summary>
     [Fact]
-    public void Only_the_cluster_transition_policy_allows_reverting_a_blocked_change() =>
+    public void Transition_policies_of_clusters_and_topics_allow_reverting_a_blocked_change() =>
         Assert.Equal(
-            "name: kafkaclusters-transition.gitopskafka.io",
-            Assert
-                .Single(Policies.Split("---\n"), policy => policy.Contains("- name: nothing-to-undo\n"))
-                .Split('\n')[3]
-                .Trim()
+            ["name: kafkaclusters-transition.gitopskafka.io", "name: kafkatopics-transition.gitopskafka.io"],
+            Policies
+                .Split("---\n")
+                .Where(policy => policy.Contains("- name: nothing-to-undo\n"))
+                .Select(policy => policy.Split('\n')[3].Trim())
         );
 
     private static string ToYaml(string field, string text) =>

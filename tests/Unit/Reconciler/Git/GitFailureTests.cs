@@ -178,7 +178,7 @@ public sealed class GitFailureTests : IDisposable
 
         await fixture.ReadAsync();
 
-        Assert.Contains(fixture.Log.Lines, line => line.StartsWith("Warning 1001", StringComparison.Ordinal));
+        Assert.Contains(fixture.Log.Lines, line => line.StartsWith("Warning 1041", StringComparison.Ordinal));
     }
 
     [Fact]
