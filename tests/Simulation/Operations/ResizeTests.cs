@@ -189,7 +189,7 @@ public sealed class ResizeTests
             await cluster.WaitAsync(20);
             Assert.Equal(cpus, string.Join(' ', BrokerCpus(cluster)));
             Assert.Contains("must be resized", cluster.Status);
-            await cluster.AnnotateAsync(annotation, "false");
+            await cluster.AnnotateAsync(annotation, value == "true" ? "false" : "orders-controllers-0");
             await cluster.AssertConvergesAsync();
 
             Assert.Equal(["2", "2", "2"], BrokerCpus(cluster));
