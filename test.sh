@@ -243,8 +243,8 @@ for folder in "${folders[@]}"; do
   code=0
   case $name in Integration | EndToEnd) await_publishing ;; esac
   if [ "$name" = EndToEnd ] && [ -n "$bases" ]; then wait "$bases" || true; bases=''; fi
-  # The main path and the tests with pods leave CPU idle, and simulations use a virtual clock.
-  case $tier$shard/$name in quick/Integration | all/EndToEnd | slow/EndToEnd | soak/EndToEnd)
+  # The tests with servers or pods leave CPU idle, and simulations use a virtual clock.
+  case $tier$shard/$name in quick/Integration | all/Integration | slow/Integration | soak/Integration)
     run "$simulation" in_background > "$results/beside.log" 2>&1 &
     beside=$! ;;
   esac
