@@ -150,7 +150,10 @@ internal sealed class Downloader(Func<string, string?> variable, TextWriter log,
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            await log.WriteLineAsync($"Failed to read the copy of {download.Name}: {failure.Message}", cancellationToken);
+            await log.WriteLineAsync(
+                $"Failed to read the copy of {download.Name}: {failure.Message}",
+                cancellationToken
+            );
             return false;
         }
     }

@@ -172,7 +172,12 @@ public sealed class StatusTransitionTests(BareApiServer server, ITestOutputHelpe
         return [.. failures.Select(failure => $"{prefix}: {failure}")];
     }
 
-    private static async Task CheckAsync(ControlPlane plane, KubernetesHttpApi api, Transition transition, KubeObject live)
+    private static async Task CheckAsync(
+        ControlPlane plane,
+        KubernetesHttpApi api,
+        Transition transition,
+        KubeObject live
+    )
     {
         var states = new List<(JsonNode Status, string Expected)>();
         foreach (var status in (JsonNode[])[transition.Full.DeepClone(), transition.Reduced.DeepClone()])

@@ -172,7 +172,14 @@ public sealed class PolicyTests(ITestOutputHelper output)
     {
         await using var server = await CelServer.StartAsync(CelTests.Crds);
         (await server.Kubectl.ApplyAsync(UserManifest("scram-sha-512", "as-before"), None)).EnsureSuccess();
-        string[] patch = ["patch", "kafkauser/checkout", "--namespace=streaming", "--subresource=status", "--type=merge"];
+        string[] patch =
+        [
+            "patch",
+            "kafkauser/checkout",
+            "--namespace=streaming",
+            "--subresource=status",
+            "--type=merge",
+        ];
         await server.Kubectl.GetAsync(None, [.. patch, """--patch={"status": {"secret": "checkout"}}"""]);
         await EnforcePoliciesAsync(server);
 

@@ -85,7 +85,9 @@ public sealed class DownloadImageTests
 
     private static string Spec(int brokers = 3, string size = "10Gi", bool hasExporter = true) =>
         $$"""
-            controllers: {replicas: 1, storage: {volumes: [{id: 0, size: 1Gi}]} }, metrics: {jmxExporter: {{(hasExporter ? "true" : "false")}} },
+            controllers: {replicas: 1, storage: {volumes: [{id: 0, size: 1Gi}]} }, metrics: {jmxExporter: {{(
+                hasExporter ? "true" : "false"
+            )}} },
             brokers: {replicas: {{brokers}}, storage: {volumes: [{id: 0, size: {{size}} }]} }
             """;
 

@@ -399,7 +399,13 @@ internal static class UserCases
         ),
         Denies(
             "KU-16",
-            Update(With(Scram) with { Status = new() { Secret = "checkout" } }, AllowCredentialChange(Checkout, "scram-sha-512")),
+            Update(
+                With(Scram) with
+                {
+                    Status = new() { Secret = "checkout" },
+                },
+                AllowCredentialChange(Checkout, "scram-sha-512")
+            ),
             "spec.authentication.type: Forbidden: changing the type revokes a password, but only "
                 + "another spec.userName ends the access of a certificate; "
                 + "to approve it, set the annotation "
