@@ -423,7 +423,7 @@ internal static class UserCases
         ),
         Denies(
             "KU-103",
-            Delete(FromGit(approval: ""), SourceCases.Payments),
+            Delete(FromGit("authentication=mtls until 2099-01-01"), SourceCases.Payments),
             "metadata.name: Forbidden: Git manages this user, and its deletion would lock out its clients; remove its "
                 + "manifest, or first set the annotation gitopskafka.io/approve: delete until YYYY-MM-DD",
             Delete(FromGit("delete until 2099-01-01"), SourceCases.Payments)
