@@ -47,7 +47,13 @@ internal sealed record RuleExample(RuleCase Case, bool IsBad)
         : response.Rejection is not { } rejection ? null
         : rejection.Contains(Case.Message, StringComparison.Ordinal) ? "rejected"
         : IsSchemaRejection(rejection) ? "rejected by the schema"
+        : IsCelRejection(rejection) ? "rejected by its CEL rule"
         : null;
+
+    /// <summary>The API server prints the field's type instead of its value. <c>CelTests</c> compares the messages.</summary>
+    private bool IsCelRejection(string rejection) =>
+        !rejection.Contains("admission webhook", StringComparison.Ordinal)
+        && rejection.Contains($"[{Case.Id}]", StringComparison.Ordinal);
 
     /// <summary>
     /// Classifies the response to an example that satisfies this rule. Another rule may still reject it, provided that
