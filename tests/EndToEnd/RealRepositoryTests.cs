@@ -135,7 +135,7 @@ public sealed class RealRepositoryTests(RealPlatform platform, ITestOutputHelper
         const string Properties = "/tmp/checkout.properties";
         var secret = await platform.Kubernetes.CoreV1.ReadNamespacedSecretAsync("checkout", Name);
         var text = Encoding.UTF8.GetString(secret.Data["apps.properties"]);
-        await Pods.ExecAsync(Pod, text, "sh", "-c", $"umask 077; cat > {Properties}");
+        await Pods.WriteFileAsync(Pod, Properties, text);
         var bootstrap = text.Split('\n')
             .Single(line => line.StartsWith("bootstrap.servers=", StringComparison.Ordinal));
         string[] connection =

@@ -69,7 +69,7 @@ internal sealed class JavaClient(ClientConfig client, string topic, NamespacePod
         if (pods is null)
             await File.WriteAllTextAsync(path, text);
         else
-            await pods.ExecAsync(Pod, text, "sh", "-c", $"umask 077; cat > {path}");
+            await pods.WriteFileAsync(Pod, path, text);
         return path;
     }
 

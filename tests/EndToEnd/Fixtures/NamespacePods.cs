@@ -91,6 +91,13 @@ internal sealed class NamespacePods(IKubernetes kubernetes, Kubectl kubectl, str
             .Output;
 
     /// <summary>
+    /// Writes a file in a pod's container. containerd closes the input of a command whose output has ended (its issue
+    /// 13934), so the shell must stay until cat has finished. It would replace itself with its last command.
+    /// </summary>
+    public Task WriteFileAsync(string pod, string path, string text) =>
+        ExecAsync(pod, text, "sh", "-c", $"umask 077; cat > {path} && echo Copied");
+
+    /// <summary>
     /// Runs a Kafka tool such as <c>kafka-configs.sh</c> in a pod. The tool runs for about a second, so the optimizing
     /// JIT compiler is disabled to leave CPU time for the brokers. The tool shares most of its classes with the server,
     /// so it loads the server's class data archive.
@@ -132,7 +139,7 @@ internal sealed class NamespacePods(IKubernetes kubernetes, Kubectl kubectl, str
         var configMap = spec.Volumes.First(volume => volume.ConfigMap is not null).ConfigMap.Name;
         var files = (await kubernetes.CoreV1.ReadNamespacedConfigMapAsync(configMap, @namespace)).Data;
         var hasTls = files["server.properties"].Contains("REPLICATION:SSL", StringComparison.Ordinal);
-        await ExecAsync(pod, hasTls ? tls : "security.protocol=PLAINTEXT", "sh", "-c", $"cat > {File}");
+        await WriteFileAsync(pod, File, hasTls ? tls : "security.protocol=PLAINTEXT");
         string[] connection =
         [
             "--bootstrap-server",

@@ -142,7 +142,7 @@ public sealed class KRaftMigrationTests(OperationsPlatform platform, ITestOutput
             sasl.mechanism=SCRAM-SHA-512
             sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="anna" password="secret";
             """;
-        await express.Pods.ExecAsync("express-brokers-0", Client, "sh", "-c", "cat > /tmp/anna.properties");
+        await express.Pods.WriteFileAsync("express-brokers-0", "/tmp/anna.properties", Client);
         string[] asAnna =
         [
             "--bootstrap-server",
