@@ -7,11 +7,6 @@ namespace GitOpsKafka.Platform.Certificates;
 /// <summary>The annotations on certificate Secrets.</summary>
 public static class CertificateAnnotations
 {
-    /// <summary>
-    /// The annotation on a key Secret that counts the CAs of this kind that the cluster has had, starting at 1.
-    /// </summary>
-    public const string Generation = MetadataKeys.Prefix + "ca-generation";
-
     /// <summary>The annotation on a key Secret with the rotation requests that were handled, one per line.</summary>
     public const string HandledRequests = MetadataKeys.Prefix + "ca-rotated-for";
 

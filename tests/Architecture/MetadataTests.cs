@@ -32,7 +32,7 @@ public sealed partial class MetadataTests
         // They must survive a restore of a cluster without its status, because they say what to finish or to remove.
         .. Keys("quotas scaling security"),
         // They change in the same write as the credential, the CA or the owner of a Secret.
-        .. Keys("ca-generation ca-rotated-for ca-trusted-since"),
+        .. Keys("ca-rotated-for ca-trusted-since"),
         .. Keys("password-revision previous-user-name retained-for rotated-at"),
         // The pod reads them.
         .. Keys("advertised rack"),

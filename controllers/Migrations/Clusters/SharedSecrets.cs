@@ -35,7 +35,16 @@ internal static class SharedSecrets
     {
         if (secret.Label(MetadataKeys.Cluster) is not { } cluster || ForeignObjects.IsForeign(secret))
             return false;
-        var hasCertificates = secret.Key.Name.Split('-') is [.., "ca" or "certs"] or [.., "ca", "key"];
+        // Those releases annotated each key Secret that they wrote. A newer one may have no annotation.
+        var annotations = secret.At("metadata", "annotations")?.EnumerateObject().ToList() ?? [];
+        var hasCertificates = secret.Key.Name.Split('-') switch
+        {
+            [.., "ca" or "certs"] => true,
+            [.., "ca", "key"] => annotations.Exists(item =>
+                item.Name.StartsWith(MetadataKeys.Prefix, StringComparison.Ordinal)
+            ),
+            _ => false,
+        };
         return OwnerReference
                 .AllOf(secret)
                 .Any(owner => !owner.IsResource && !owner.IsOfType(ResourceType.PersistentVolumeClaims))

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
@@ -98,15 +99,16 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
 
     /// <summary>
     /// A user-provided CA stays in the Secret after its annotation is removed. It has another name than a generated one,
-    /// or it is older than that Secret.
+    /// or it is older than that Secret or than the rotation that has stored it there.
     /// </summary>
     private static bool HasFirstGeneratedCa(KafkaCluster cluster, KubeObject secret)
     {
-        var name = CertificateSecrets.CaName(cluster.Metadata.Name, CaKind.Clients, generation: 1);
-        var storedAt = secret.At("metadata", "creationTimestamp")?.GetDateTimeOffset() ?? DateTimeOffset.MinValue;
-        return secret.Annotation(CertificateAnnotations.Generation) is null or "1"
-            && Certificate.ReadAllOrEmpty(SecretText.Read(secret, CertificateSecrets.CertificateFile)) is [var ca]
-            && ca.Subject == DistinguishedNames.FromCommonName(name).Name
+        var writes = ManagedFields.AppliedByUs(secret).Select(entry => entry.At("time"));
+        var storedAt = writes
+            .Append(secret.At("metadata", "creationTimestamp"))
+            .Max(time => time?.GetDateTimeOffset() ?? DateTimeOffset.MinValue);
+        return Certificate.ReadAllOrEmpty(SecretText.Read(secret, CertificateSecrets.CertificateFile)) is [var ca]
+            && CertificateSecrets.GenerationOf(cluster.Metadata.Name, CaKind.Clients, ca) == 1
             && storedAt < ca.NotBefore + (2 * CertificateAuthority.ClockSkew);
     }
 

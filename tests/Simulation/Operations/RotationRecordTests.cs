@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes;
@@ -123,20 +124,39 @@ public sealed class RotationRecordTests
         {
             await RotateAsync(platform, OperatedCluster.Key, MetadataKeys.RotateCa, kind);
             await platform.ExpectAsync("Running");
-            Assert.Equal("1", GenerationOf(platform, kind));
+            Assert.Equal($"CN=orders {kind} CA v1", IssuerOf(platform, kind));
             Assert.Equal("kubectl", platform.Records[0].Text("spec", "cause"));
 
             await platform.ExpectAsync("Succeeded");
 
-            Assert.Equal("2", GenerationOf(platform, kind));
+            Assert.Equal($"CN=orders {kind} CA v2", IssuerOf(platform, kind));
+            Assert.Equal($"{kind}-ca-2", platform.Records[0].Text("spec", "target"));
         });
 
-    private static string? GenerationOf(RecordedPlatform platform, string kind) =>
-        platform
-            .Platform.Environment.Kubernetes.Store.Find(
-                new(ResourceType.Secrets, "streaming", $"orders-{kind}-ca-key")
-            )!
-            .Object.Annotation("gitopskafka.io/ca-generation");
+    [Theory]
+    [InlineData("cluster:second", "Succeeded", "v3")]
+    [InlineData("cluster", "Withdrawn", "v2")]
+    public void Second_rotation_of_a_CA_waits_for_the_first(string lastRequest, string result, string version) =>
+        RecordedPlatform.Run("ca-rotation", Secured, async platform =>
+        {
+            await RotateAsync(platform, OperatedCluster.Key, MetadataKeys.RotateCa, "cluster");
+            await platform.ExpectAsync("Running");
+            await RotateAsync(platform, OperatedCluster.Key, MetadataKeys.RotateCa, "cluster:second");
+            await platform.ExpectAsync("Running", "Waiting");
+
+            await RotateAsync(platform, OperatedCluster.Key, MetadataKeys.RotateCa, lastRequest);
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(15));
+
+            await platform.ExpectAsync("Succeeded", result);
+            Assert.Equal($"CN=orders cluster CA {version}", IssuerOf(platform, "cluster"));
+        });
+
+    private static string IssuerOf(RecordedPlatform platform, string kind)
+    {
+        var key = new ObjectKey(ResourceType.Secrets, "streaming", $"orders-{kind}-ca-key");
+        var secret = platform.Platform.Environment.Kubernetes.Store.Find(key)!.Object;
+        return Certificate.ReadAll(SecretText.Read(secret, "ca.crt")!)[0].Subject;
+    }
 
     private static Task RotateAsync(RecordedPlatform platform, ResourceKey key, string annotation, string value) =>
         platform.Platform.CauseAsync(new Incident.ResourceAnnotated(key, annotation, value));

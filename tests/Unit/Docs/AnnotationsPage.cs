@@ -112,11 +112,6 @@ internal static class AnnotationsPage
         ["gitopskafka.io/advertised", "Kafka pod", "The advertised addresses of the external listeners."],
         ["gitopskafka.io/applied-spec", "Resource that is not managed by Git", "The last applied spec, as JSON."],
         [
-            "gitopskafka.io/ca-generation",
-            "Secret with a CA key",
-            "The number of CAs of this kind that the cluster has had.",
-        ],
-        [
             "gitopskafka.io/unused",
             "PVC",
             "You set it to `true` on a new PVC that [could never be "

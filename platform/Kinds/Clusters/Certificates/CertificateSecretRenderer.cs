@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using System.Text;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -24,7 +23,7 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
         {
             CertificateStep.MakeAuthority make => RenderNewKeySecret(
                 make.Kind,
-                CaFiles(make.UserProvided ?? CreateCa(make.Kind, 1, state.Of(make.Kind), now))
+                CaFiles(make.UserProvided ?? CreateCa(make.Kind, state.Of(make.Kind), now))
             ),
             CertificateStep.NoteLostKey note => RenderNewKeySecret(note.Kind, CaFiles(note.Certificate.Pem, key: null)),
             CertificateStep.PrepareAuthority prepare => RenderPreparedCa(prepare, state.Of(prepare.Kind), now),
@@ -37,33 +36,17 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
         };
 
     private SecretWrite RenderNewKeySecret(CaKind kind, Dictionary<string, string> files) =>
-        RenderKeySecret(kind, "", files, next: null, crossSigned: null, generation: 1, handled: null);
+        RenderKeySecret(kind, "", files, next: null, crossSigned: null, handled: null);
 
     private SecretWrite RenderPreparedCa(CertificateStep.PrepareAuthority step, LiveCa live, DateTimeOffset now)
     {
-        var next = step.UserProvided ?? CreateCa(step.Kind, live.Generation + 1, live, now);
+        var next = step.UserProvided ?? CreateCa(step.Kind, live, now);
         var handled = CertificateAnnotations.AddHandled(live.HandledRequests, step.Request);
         // If no certificate of an unusable CA is in use, for example because the CA has expired, a phased rotation
         // would protect nothing.
         return live.UsableCa is null && live.OrphanedCertificates.IsEmpty
-            ? RenderKeySecret(
-                step.Kind,
-                live.KeyVersion,
-                CaFiles(next),
-                next: null,
-                crossSigned: null,
-                live.Generation + 1,
-                handled
-            )
-            : RenderKeySecret(
-                step.Kind,
-                live.KeyVersion,
-                CaFiles(live),
-                next,
-                live.CrossSigned,
-                live.Generation,
-                handled
-            );
+            ? RenderKeySecret(step.Kind, live.KeyVersion, CaFiles(next), next: null, crossSigned: null, handled)
+            : RenderKeySecret(step.Kind, live.KeyVersion, CaFiles(live), next, live.CrossSigned, handled);
     }
 
     private SecretWrite RenderPromotedCa(CaKind kind, LiveCa live, DateTimeOffset now) =>
@@ -73,7 +56,6 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
             CaFiles(live.Next!),
             next: null,
             live.UsableCa?.CrossSign(live.Next!, now),
-            live.Generation + 1,
             live.HandledRequests
         );
 
@@ -101,7 +83,6 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
         Dictionary<string, string> files,
         CertificateAuthority? next,
         Certificate? crossSigned,
-        int generation,
         string? handled
     )
     {
@@ -112,12 +93,9 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
             );
         if (crossSigned is not null)
             files[CertificateSecrets.CrossSignedFile] = crossSigned.Pem;
-        var annotations = new Dictionary<string, string>(StringComparer.Ordinal)
-        {
-            [CertificateAnnotations.Generation] = generation.ToString(CultureInfo.InvariantCulture),
-        };
-        if (handled is not null)
-            annotations[CertificateAnnotations.HandledRequests] = handled;
+        var annotations = handled is null
+            ? null
+            : new Dictionary<string, string> { [CertificateAnnotations.HandledRequests] = handled };
         return new SecretWrite(
             BuildSecret(CertificateSecrets.KeySecretName(desired.Cluster, kind), null, version, annotations, files),
             IsNew: version.Length == 0
@@ -231,15 +209,17 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
 
     /// <summary>
     /// Generates a CA. A number in the name distinguishes the CAs of one cluster, because a cross-signed certificate
-    /// between two CAs with the same name would be mistaken for a root. The number is the generation, or higher if the
-    /// generation was lost with the key.
+    /// between two CAs with the same name would be mistaken for a root. It exceeds the number of each CA that is still
+    /// known. A CA without a number counts as the first one.
     /// </summary>
-    private CertificateAuthority CreateCa(CaKind kind, int generation, LiveCa live, DateTimeOffset now)
+    private CertificateAuthority CreateCa(CaKind kind, LiveCa live, DateTimeOffset now)
     {
+        var newest = live.Current is null ? 0 : NumberOf(live.Certificate);
+        var generation = live.LastTrust.Select(NumberOf).Append(newest).Max() + 1;
         var name = CertificateSecrets.CaName(desired.Cluster, kind, generation);
-        return live.LastTrust.Any(ca => ca.Subject == DistinguishedNames.FromCommonName(name).Name)
-            ? CreateCa(kind, generation + 1, live, now)
-            : CertificateAuthority.Create(name, desired.Times.CaLifetime, now);
+        return CertificateAuthority.Create(name, desired.Times.CaLifetime, now);
+
+        int NumberOf(Certificate? ca) => CertificateSecrets.GenerationOf(desired.Cluster, kind, ca) ?? 1;
     }
 
     private string? RoleOf(string statefulSet) =>

@@ -95,5 +95,12 @@ public static class CertificateSecrets
     internal static string CaName(string cluster, CaKind kind, int generation) =>
         DistinguishedNames.Shorten(cluster, $" {KindName(kind)} CA v{generation}");
 
+    /// <summary>Returns the number in the name of a generated CA, or null if the certificate has another name.</summary>
+    internal static int? GenerationOf(string cluster, CaKind kind, Certificate? ca) =>
+        int.TryParse(ca?.Subject.Split(" v")[^1], out var generation)
+        && ca?.Subject == DistinguishedNames.FromCommonName(CaName(cluster, kind, generation)).Name
+            ? generation
+            : null;
+
     internal static string KindName(CaKind kind) => kind == CaKind.Cluster ? "cluster" : "clients";
 }

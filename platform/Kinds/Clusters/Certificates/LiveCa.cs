@@ -41,8 +41,6 @@ public sealed record LiveCa
     /// <summary>When a CA was last added to <see cref="Trust"/>.</summary>
     public DateTimeOffset TrustedSince { get; private init; }
 
-    public int Generation { get; private init; }
-
     public string? HandledRequests { get; private init; }
 
     public bool HasHandled(string request) => CertificateAnnotations.IsHandled(HandledRequests, request);
@@ -105,9 +103,6 @@ public sealed record LiveCa
                     .Of(trustSecret, [new FieldDelta($"data[{CertificateSecrets.CertificateFile}]", null, null)])
                     .IsEmpty,
             TrustedSince = CertificateAnnotations.ReadTrustedSince(trustSecret),
-            Generation = int.TryParse(keySecret?.Annotation(CertificateAnnotations.Generation), out var generation)
-                ? generation
-                : 1,
             HandledRequests = keySecret?.Annotation(CertificateAnnotations.HandledRequests),
             KeyVersion = keySecret?.ResourceVersion ?? "",
             TrustVersion = trustSecret?.ResourceVersion ?? "",

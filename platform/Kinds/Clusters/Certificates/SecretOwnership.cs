@@ -57,11 +57,7 @@ public sealed class SecretOwnership(KafkaCluster cluster, string uid)
 
     private static bool HasGeneratedSubjects(string clusterName, CaKind kind, KubeObject secret) =>
         CertificatesOf(secret) is [_, ..] certificates
-        && certificates.TrueForAll(certificate =>
-            int.TryParse(certificate.Subject.Split(" v")[^1], out var generation)
-            && certificate.Subject
-                == DistinguishedNames.FromCommonName(CertificateSecrets.CaName(clusterName, kind, generation)).Name
-        );
+        && certificates.TrueForAll(ca => CertificateSecrets.GenerationOf(clusterName, kind, ca) is not null);
 
     private static List<Certificate> CertificatesOf(KubeObject? secret) =>
         [.. Certificate.ReadAllOrEmpty(SecretText.Read(secret, CertificateSecrets.CertificateFile))];

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
@@ -123,8 +124,10 @@ internal static class ClientOperations
 
     private static MatrixOperation CaRotation() =>
         new("ca-rotation", OperatedCluster.Key, Baselines.Get("secured").Manifests.ToFiles(), "apply Secret", cluster =>
-            cluster.Find(ResourceType.Secrets, "orders-cluster-ca-key")?.Annotation("gitopskafka.io/ca-generation")
-            == "2"
+            Certificate.ReadAllOrEmpty(
+                SecretText.Read(cluster.Find(ResourceType.Secrets, "orders-cluster-ca-key"), "ca.crt")
+            )
+                is [{ Subject: "CN=orders cluster CA v2" }]
         )
         {
             Request = (MetadataKeys.RotateCa, "cluster"),

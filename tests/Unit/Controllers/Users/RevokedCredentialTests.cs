@@ -78,10 +78,23 @@ public sealed class RevokedCredentialTests
         {
             await DeleteUserAsync();
             await RebuildAsync(hasProvidedCa: false);
-            await Users.PatchAsync(
-                new ObjectKey(ResourceType.Secrets, "streaming", "orders-clients-ca-key"),
-                """{"metadata": {"annotations": {"gitopskafka.io/ca-generation": "2"} } }"""
-            );
+            var ca = CertificateAuthority.Create("orders clients CA v2", TimeSpan.FromDays(1000), Users.Now);
+            await WriteClientsCaAsync(ca);
+
+            await _fixture.ApplyAsync();
+
+            Assert.NotEqual("checkout", (await _fixture.ReadLoginAsync()).Name);
+        });
+
+    [Fact]
+    public void Certificate_stays_revoked_after_a_rotation_back_to_the_first_CA() =>
+        _fixture.Run(User(Mtls, gracePeriod: null), async () =>
+        {
+            var first = CertificateAuthority.Create("orders clients CA v1", TimeSpan.FromDays(1000), Users.Now);
+            await DeleteUserAsync();
+            await RebuildAsync(hasProvidedCa: false);
+            await Users.WaitAsync(600);
+            await WriteClientsCaAsync(first);
 
             await _fixture.ApplyAsync();
 
@@ -729,6 +742,9 @@ public sealed class RevokedCredentialTests
             """{"metadata": {"annotations": {"gitopskafka.io/clients-ca-secret": "saved"} } }"""
         );
     }
+
+    private Task WriteClientsCaAsync(CertificateAuthority ca) =>
+        _fixture.WriteSecretAsync("orders-clients-ca-key", ("ca.crt", ca.CertificatesPem), ("ca.key", ca.Key.Reveal()));
 
     private async Task DeleteRecordsAsync()
     {
