@@ -1,5 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Controllers.Clusters.Automation;
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Growth;
@@ -11,7 +12,7 @@ using GitOpsKafka.Platform.Status;
 namespace GitOpsKafka.Controllers.Clusters.Growth;
 
 /// <summary>Requests larger PVCs for the volumes that are filling up or are full.</summary>
-internal sealed class VolumeGrowthLoop(AutomationContext context, DiskHistory disks)
+internal sealed class VolumeGrowthLoop(AutomationContext context, DiskHistory disks, StatusWriter status)
     : AutomationLoop(AutomationFeature.VolumeGrowth, context)
 {
     public override LoopSettings Settings { get; } =
@@ -21,11 +22,22 @@ internal sealed class VolumeGrowthLoop(AutomationContext context, DiskHistory di
 
     protected override async Task<Advice?> AdviseAsync(WorkItem item, CancellationToken cancellationToken)
     {
+        var volumes = GrowingVolume.Of(ReadableClusters.Read(item.Live), item.Observed);
+        var live = await status.WriteRecordAsync(
+            item.Live,
+            OfflineVolume.Field,
+            current =>
+                volumes
+                    .Select(volume => OfflineVolume.Update(current, volume, TrendOf(current, volume)))
+                    .OfType<OfflineVolume>()
+                    .ToList(),
+            cancellationToken
+        );
         var requested = GrowthRequest.PendingIn(item.Live, item.Observed);
         var needs = new List<GrowthNeed>();
-        foreach (var volume in GrowingVolume.Of(ReadableClusters.Read(item.Live), item.Observed))
+        foreach (var volume in volumes)
         {
-            if (volume.Pvc is null || requested.Contains(volume.Name) || FindNeed(item, volume) is not { } need)
+            if (volume.Pvc is null || requested.Contains(volume.Name) || FindNeed(live, volume) is not { } need)
                 continue;
             var obstacle = need.Obstacle ?? await FindClassObstacleAsync(volume, cancellationToken);
             // A node that is starting may have found space since its crash.
@@ -39,30 +51,22 @@ internal sealed class VolumeGrowthLoop(AutomationContext context, DiskHistory di
     /// <summary>The planner discards what the spec no longer allows.</summary>
     protected override bool MustWithdraw(WorkItem item, PendingRequest request) => false;
 
-    private GrowthNeed? FindNeed(WorkItem item, GrowingVolume volume)
+    private DiskTrend? TrendOf(KubeObject live, GrowingVolume volume) =>
+        volume.Node.IsUp ? disks.Find(live.Uid, volume.Node.Name, volume.LogDir) : null;
+
+    private GrowthNeed? FindNeed(KubeObject live, GrowingVolume volume)
     {
         if (volume.HasStoppedNode)
             return GrowthNeed.OfFull(volume, $"{volume.Node.Name} has crashed on its full volume");
-        if (!volume.Node.IsUp || disks.Find(item.Live.Uid, volume.Node.Name, volume.LogDir) is not { } trend)
+        if (TrendOf(live, volume) is not { } trend)
             return null;
-
-        var offlineAt = item.State<OfflineVolumes>().Capacities;
         if (!trend.IsOffline)
-        {
-            if (trend.Usage is not null)
-                offlineAt.Remove(volume.Name);
             return GrowthNeed.Of(volume, trend);
-        }
-
-        offlineAt.TryAdd(volume.Name, volume.Capacity);
-        var reason = $"{volume.LogDir} of {volume.Node.Name} is offline and may be full";
-        var hasGrown =
-            offlineAt[volume.Name] != volume.Capacity
-            || (trend.Usage is null && volume.Pvc!.Annotation(GrowingVolume.GrownOfflineAnnotation) is not null);
         if (!trend.MayBeFull || volume.Node.Pod!.RestartFor is not null)
             return null;
-        var need = GrowthNeed.OfFull(volume, reason);
-        return hasGrown
+
+        var need = GrowthNeed.OfFull(volume, $"{volume.LogDir} of {volume.Node.Name} is offline and may be full");
+        return OfflineVolume.Find(live, volume) is { } offline && offline.Capacity != volume.Capacity
             ? need with
             {
                 Obstacle = "you to check the disk, which is still offline after its expansion",
@@ -78,12 +82,5 @@ internal sealed class VolumeGrowthLoop(AutomationContext context, DiskHistory di
         return storageClass is null || storageClass.At("allowVolumeExpansion") is { ValueKind: JsonValueKind.True }
             ? null
             : $"allowVolumeExpansion: true on storage class {name}";
-    }
-
-    /// <summary>Kafka reports a full disk like a broken one, so an offline volume grows only once.</summary>
-    private sealed class OfflineVolumes
-    {
-        /// <summary>The capacity with which each PVC went offline.</summary>
-        public Dictionary<string, Quantity> Capacities { get; } = new(StringComparer.Ordinal);
     }
 }

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Clusters.Operations;
@@ -71,7 +70,7 @@ internal sealed class VolumeGrowthStep(
             {
                 { Pvc: null } => $"PVC {volume.Name} to be bound",
                 _ when volume.Requested < size => denial?.WaitingFor
-                    ?? await ResizeAsync(run, volume, size, cancellationToken),
+                    ?? await ResizeAsync(volume.Pvc!, size, cancellationToken),
                 _ => await RecoverAsync(run, volume, cancellationToken),
             };
             hasWritten |= wait is null && volume.Requested < size;
@@ -92,20 +91,11 @@ internal sealed class VolumeGrowthStep(
     }
 
     /// <returns>What the volume waits for, such as a larger quota, or null.</returns>
-    private async Task<string?> ResizeAsync(
-        ClusterRun run,
-        GrowingVolume volume,
-        Quantity size,
-        CancellationToken cancellationToken
-    )
+    private async Task<string?> ResizeAsync(KubeObject pvc, Quantity size, CancellationToken cancellationToken)
     {
-        var pvc = volume.Pvc!;
-        var patch = VolumeClaims.ToResizePatch(pvc, size).ToNode();
-        if (disks.Find(run.Live!.Uid, volume.Node.Name, volume.LogDir)?.IsOffline == true)
-            patch["metadata"]!["annotations"] = new JsonObject { [GrowingVolume.GrownOfflineAnnotation] = "true" };
         try
         {
-            await kubernetes.ApplyAsync(KubeObject.Of(pvc.Key.Type, patch), ObjectWriter.Options, cancellationToken);
+            await kubernetes.ApplyAsync(VolumeClaims.ToResizePatch(pvc, size), ObjectWriter.Options, cancellationToken);
             return null;
         }
         catch (KubernetesApiException denial)

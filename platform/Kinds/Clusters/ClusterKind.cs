@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
@@ -90,7 +91,7 @@ public sealed class ClusterKind
     [MetadataKeys.Scaling, MetadataKeys.Security, ManagedQuotas.Annotation];
 
     public override ImmutableArray<string> StatusRecords { get; } =
-    [PendingSettings.Field, SettingFiles.RejectedField, UnschedulablePod.Field];
+    [PendingSettings.Field, SettingFiles.RejectedField, UnschedulablePod.Field, OfflineVolume.Field];
 
     public override ImmutableArray<OperationType> Operations { get; } =
     [.. ClusterRequest.All, FinalizationOperation.Instance, CaRotationOperation.Instance];

@@ -464,6 +464,9 @@ public sealed record KafkaClusterStatus
     )]
     public DiskForecast? DiskForecast { get; init; }
 
+    [Description("The volumes with growth whose log directory is offline. Each of them is expanded only once.")]
+    public IReadOnlyList<OfflineVolume>? OfflineVolumes { get; init; }
+
     [Description("True if a change of the dynamic configuration has ended before the running brokers had applied it.")]
     public bool? ConfigPending { get; init; }
 

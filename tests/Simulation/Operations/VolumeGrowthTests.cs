@@ -87,6 +87,11 @@ public sealed class VolumeGrowthTests
                 write is { Verb: "delete", HadEffect: true }
                 && write.Target.EndsWith("/orders-brokers-1", StringComparison.Ordinal)
             );
+            var offline = Assert.Single(ResourceJson.Read<KafkaCluster>(cluster.Live.Json).Status!.OfflineVolumes!);
+            Assert.Equal((Pvc, 10 * GiB), (offline.Pvc, (long)offline.Capacity.Value));
+
+            Fill(cluster, () => 0);
+            await cluster.WaitUntilAsync(() => cluster.Live.At("status", "offlineVolumes") is null, minutes: 3);
         });
 
     [Fact]

@@ -119,11 +119,6 @@ internal static class AnnotationsPage
                 + "again is blocked until you remove the annotation.",
         ],
         [
-            "gitopskafka.io/grown-offline",
-            "PVC",
-            "The PVC last grew while its log directory was offline. It does not grow again for that reason.",
-        ],
-        [
             "gitopskafka.io/detached-pods",
             "StatefulSet",
             "The ordinals of the pods that the worker manages, because they follow a [retired "

@@ -14,9 +14,6 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Growth;
 /// <param name="Pvc">Null unless the PVC is bound and is not being deleted.</param>
 public sealed record GrowingVolume(NodeObjects Node, Volume Volume, string Name, KubeObject? Pvc)
 {
-    /// <summary>The annotation on a PVC that was last expanded while its log directory was offline.</summary>
-    public const string GrownOfflineAnnotation = MetadataKeys.Prefix + "grown-offline";
-
     public GrowthPolicy Policy => Volume.Growth!;
 
     public string LogDir => NodeRoleView.LogDirOf(Volume.Id);
