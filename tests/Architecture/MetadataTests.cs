@@ -41,7 +41,7 @@ public sealed partial class MetadataTests
         // Only the worker may read Nodes. Without it, a certificate would lose the address that its broker advertises.
         .. Keys("host-addresses"),
         // They stay with a volume, which can outlast its cluster and the records of its operations.
-        .. Keys("cluster-id former-reclaim-policy retained-config"),
+        .. Keys("cluster-id retained-config"),
         // They change in the same write as a generated object, and keep what the spec no longer has or never had.
         .. Keys("admission-mutations detached-pods migration pool-spec removed-volumes retiring-volumes"),
         // It passes a push between processes, on a Lease, which has no status.

@@ -54,9 +54,9 @@ internal sealed class VolumePolicyWriter(IKubernetesApi kubernetes, KubernetesEv
             var key = new ObjectKey(ResourceType.PersistentVolumes, "", name);
             if (
                 await kubernetes.GetAsync(key, cancellationToken) is { } volume
-                && RetainedVolumes.ToPatch(volume, policy) is { } patch
+                && RetainedVolumes.ToApply(volume, policy) is { } desired
             )
-                await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
+                await kubernetes.ApplyAsync(desired, ObjectWriter.Options, cancellationToken);
         }
         catch (KubernetesApiException denial) when (denial.Status == HttpStatusCode.Forbidden)
         {

@@ -147,11 +147,6 @@ internal static class AnnotationsPage
             "The number of brokers, and a hash of the configuration, with which a deleted cluster may return without an approval.",
         ],
         [
-            "gitopskafka.io/former-reclaim-policy",
-            "PersistentVolume",
-            "The policy that the volume gets again if its cluster stops retaining it.",
-        ],
-        [
             "gitopskafka.io/retained-for",
             "Secret of a KafkaUser",
             "The KafkaUser that was removed with its cluster, and that gets this credential again if it returns.",
@@ -299,7 +294,10 @@ internal static class AnnotationsPage
 
     private static readonly string[][] FieldManagers =
     [
-        ["gitopskafka", "Resources from Git, generated objects and Leases."],
+        [
+            "gitopskafka",
+            "Resources from Git, generated objects, Leases, and the reclaim policy that a cluster gives its PersistentVolumes.",
+        ],
         ["gitopskafka-acceptance", "The field `status.accepted`, when no other part of the status changes."],
         ["gitopskafka-blocks", "The condition `Blocked` and the fields `status.removal` and `status.approval`."],
         ["gitopskafka-cli", "The annotations that a command sets, such as an approval or a suspension."],
@@ -311,7 +309,7 @@ internal static class AnnotationsPage
         [
             "gitopskafka-worker",
             "Single fields that the worker or the webhook sets on an existing object, such as an annotation, the "
-                + "reclaim policy of a PersistentVolume or the limit of a PodDisruptionBudget.",
+                + "reclaim policy of a replaced PersistentVolume or the limit of a PodDisruptionBudget.",
         ],
     ];
 

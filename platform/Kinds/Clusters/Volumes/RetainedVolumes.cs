@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Planning.Diffing;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 
@@ -14,30 +14,24 @@ public static class RetainedVolumes
 {
     private const string Field = "persistentVolumeReclaimPolicy";
 
-    /// <summary>The annotation on a PersistentVolume with the policy that the worker has replaced.</summary>
-    private const string FormerPolicy = MetadataKeys.Prefix + "former-reclaim-policy";
-
     /// <summary>Returns the PVCs of a live cluster's roles that are not being deleted, each with its policy.</summary>
     public static IEnumerable<(KubeObject Claim, ReclaimPolicy Policy)> PoliciesOf(
         KubeObject live,
         ObservedState observed
     ) => ReadableClusters.Contains(live) ? new TeardownObjects(live, observed).FindPolicies() : [];
 
-    /// <summary>Returns the patch that gives a PersistentVolume a policy, or null if nothing must change.</summary>
-    /// <param name="policy">Delete only undoes an earlier Retain, so a volume that an administrator retains stays so.</param>
-    public static KubeObject? ToPatch(KubeObject volume, ReclaimPolicy policy)
+    /// <summary>
+    /// Returns the apply that gives a PersistentVolume a policy, or null if nothing must change. The ownership of the
+    /// field records that the cluster has set it.
+    /// </summary>
+    /// <param name="policy">
+    /// Delete only undoes such an apply, so a volume that an administrator or a replacement has retained stays so.
+    /// </param>
+    public static KubeObject? ToApply(KubeObject volume, ReclaimPolicy policy)
     {
-        if (policy == ReclaimPolicy.Delete)
-            return volume.Annotation(FormerPolicy) is { } former ? ToPatch(volume, former, former: null) : null;
-        return volume.At("spec")?.Text(Field) is { } current and not "Retain"
-            ? ToPatch(volume, "Retain", current)
+        var maySet = policy == ReclaimPolicy.Retain || FieldOwners.IsAppliedByUs(volume, $"spec.{Field}");
+        return maySet && volume.At("spec")?.Text(Field) is { } current && current != $"{policy}"
+            ? volume.ToApplyPatch("spec", new JsonObject { [Field] = $"{policy}" })
             : null;
-    }
-
-    private static KubeObject ToPatch(KubeObject volume, string policy, string? former)
-    {
-        var json = volume.ToAnnotationPatch(FormerPolicy, former).ToNode();
-        json["spec"] = new JsonObject { [Field] = policy };
-        return KubeObject.Of(volume.Key.Type, json);
     }
 }
