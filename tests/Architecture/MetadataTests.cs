@@ -43,7 +43,7 @@ public sealed partial class MetadataTests
         // They stay with a volume, which can outlast its cluster and the records of its operations.
         .. Keys("cluster-id retained-config"),
         // They change in the same write as a generated object, and keep what the spec no longer has or never had.
-        .. Keys("admission-mutations detached-pods migration pool-spec removed-volumes retiring-volumes"),
+        .. Keys("admission-mutations detached-pods migration pool-spec removed-volumes"),
         // It passes a push between processes, on a Lease, which has no status.
         "hooks.gitopskafka.io/push",
     ];

@@ -165,7 +165,7 @@ public sealed record PodView(
             .Select(StatefulSetPods.VolumeIdOf)
             .OfType<int>()
             .ToList();
-        var retiring = NumberList.Parse(statefulSet.Annotation(RemovedVolumes.RetiringAnnotation));
+        var retiring = RemovedVolumes.RecordedIn(statefulSet).RetiringIds.ToList();
         if (!Volumes.IsEmpty && !Volumes.Except(retiring).SetEquals(claimed.Except(retiring)))
             yield return "a change of its volumes";
         else if (

@@ -35,6 +35,7 @@ public sealed class PublicInterfaceTests
         "metadata gitopskafka.io/removals-due",
         "metadata gitopskafka.io/replace-reason",
         "metadata gitopskafka.io/replacing",
+        "metadata gitopskafka.io/retiring-volumes",
         "metadata gitopskafka.io/run-by",
         "metadata gitopskafka.io/run-heartbeat",
         "metadata gitopskafka.io/stranded",

@@ -136,11 +136,10 @@ internal static class AnnotationsPage
         ],
         [
             "gitopskafka.io/removed-volumes",
-            "ConfigMap of a role",
+            "ConfigMap and StatefulSet of a role",
             "The [removed volumes](../guides/storage.md#replace-add-or-remove-a-volume) that are being "
                 + "emptied, and those that no node uses any longer.",
         ],
-        ["gitopskafka.io/retiring-volumes", "StatefulSet", "The IDs of the volumes that are being emptied."],
         [
             "gitopskafka.io/retained-config",
             "PersistentVolumeClaim",

@@ -13,7 +13,7 @@ internal static class RoleMetadata
     {
         var metadata = Of(role, ResourceType.StatefulSets, role.Name);
         Annotate(metadata, DetachedPods.Annotation, NumberList.Format(DetachedPods.OrdinalsOf(role)));
-        Annotate(metadata, RemovedVolumes.RetiringAnnotation, NumberList.Format(role.RemovedVolumes.RetiringIds));
+        Annotate(metadata, RemovedVolumes.Annotation, (role.RemovedVolumes with { Released = [] }).Serialize());
         return metadata;
     }
 

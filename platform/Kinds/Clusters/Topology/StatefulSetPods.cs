@@ -20,9 +20,9 @@ internal static class StatefulSetPods
     {
         var pod = DetachedPods.PodKey(statefulSet, ordinal);
         var claims = TemplatesOf(statefulSet).ToDictionary(NameOf, template => BuildPvc(statefulSet, template, pod));
-        var unused = NumberList
-            .Parse(statefulSet.Annotation(RemovedVolumes.RetiringAnnotation))
-            .Select(id => $"data-{id}")
+        var unused = RemovedVolumes
+            .RecordedIn(statefulSet)
+            .Retiring.Select(NodeRoleView.PvcTemplateName)
             .Where(name => claims.TryGetValue(name, out var pvc) && VolumeClaims.WasNeverUsed(observed.Find(pvc.Key)))
             .ToList();
         foreach (var name in unused)

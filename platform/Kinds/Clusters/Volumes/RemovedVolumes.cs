@@ -15,12 +15,10 @@ internal sealed record RemovedVolumes(IReadOnlyList<Volume> Retiring, IReadOnlyL
 {
     /// <summary>
     /// The annotation with this record on the ConfigMap of the role. The write that makes the nodes use a volume again
-    /// therefore also withdraws its release.
+    /// therefore also withdraws its release. The StatefulSet has a copy without the released volumes, which describes
+    /// its own templates.
     /// </summary>
     public const string Annotation = MetadataKeys.Prefix + "removed-volumes";
-
-    /// <summary>The annotation on the StatefulSet with the IDs of the retiring volumes.</summary>
-    public const string RetiringAnnotation = MetadataKeys.Prefix + "retiring-volumes";
 
     public static RemovedVolumes None { get; } = new([], []);
 
@@ -44,8 +42,9 @@ internal sealed record RemovedVolumes(IReadOnlyList<Volume> Retiring, IReadOnlyL
             select KeyValuePair.Create(role.Name, removed),
         ];
 
-    public static RemovedVolumes RecordedFor(NodeRoleView role, ObservedState observed) =>
-        AnnotationJson.TryRead<RemovedVolumes>(ConfigMapOf(role, observed)?.Annotation(Annotation))
+    /// <param name="holder">The ConfigMap or the StatefulSet of a role; null if it does not exist.</param>
+    public static RemovedVolumes RecordedIn(KubeObject? holder) =>
+        AnnotationJson.TryRead<RemovedVolumes>(holder?.Annotation(Annotation))
             is { Retiring: not null, Released: not null } record
             ? record
             : None;
@@ -65,7 +64,7 @@ internal sealed record RemovedVolumes(IReadOnlyList<Volume> Retiring, IReadOnlyL
     /// <summary>Every object that names a volume counts, because a StatefulSet is absent while it is recreated.</summary>
     private static RemovedVolumes Find(NodeRoleView role, ObservedState observed)
     {
-        var record = RecordedFor(role, observed);
+        var record = RecordedIn(ConfigMapOf(role, observed));
         var statefulSet = observed.FindIfObserved(role.StatefulSetKey);
         var mounted = MountedIds(role, observed).ToList();
         var removed = mounted

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
@@ -28,7 +27,7 @@ internal static class VolumeGuard
         if (role.IsZooKeeper && !desired.Select(volume => volume.Id).Order().SequenceEqual(templates.Keys.Order()))
             yield return $"the volumes of {role.Name} can only be expanded; revert the change";
 
-        var retiring = NumberList.Parse(statefulSet.Annotation(RemovedVolumes.RetiringAnnotation));
+        var retiring = RemovedVolumes.RecordedIn(statefulSet).RetiringIds.ToList();
         foreach (var volume in desired)
         {
             // The annotation would let a later change release the volume without emptying it.

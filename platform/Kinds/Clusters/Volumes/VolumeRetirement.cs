@@ -83,6 +83,7 @@ public static class VolumeRetirement
     )
     {
         ImmutableSortedSet<int> volumes = [.. role.RemovedVolumes.RetiringIds];
+        var recorded = RemovedVolumes.RecordedIn(observed.FindIfObserved(role.ConfigMapKey));
         var pods = PodView.FindByRole(role, observed).ToList();
         var unaffected = pods.Where(pod => !pod.Volumes.Overlaps(volumes)).Select(pod => pod.Ordinal);
         var ordinals = role.Ordinals.Except(unaffected).ToList();
@@ -96,7 +97,7 @@ public static class VolumeRetirement
             brokers
         )
         {
-            HasStarted = volumes.IsSubsetOf(RemovedVolumes.RecordedFor(role, observed).RetiringIds),
+            HasStarted = volumes.IsSubsetOf(recorded.RetiringIds),
             IsUnused =
                 ordinals.TrueForAll(HasRestarted)
                 && brokers.All(broker => broker is { Plan: not null, IsInUse: false }),
