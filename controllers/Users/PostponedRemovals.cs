@@ -89,11 +89,7 @@ internal sealed class PostponedRemovals(
             await FindSecretAsync(user.Key.Namespace, removal, cancellationToken) is { } secret
             && secret.IsOwnedBy(user.Uid)
         )
-            await kubernetes.ApplyAsync(
-                RetainedSecrets.Retain(secret, user.Key.Name),
-                ObjectWriter.Options,
-                cancellationToken
-            );
+            await kubernetes.SetMetadataAsync(secret, "ownerReferences", [], cancellationToken);
     }
 
     public async Task ContinueAsync(
@@ -144,18 +140,15 @@ internal sealed class PostponedRemovals(
 
         async Task FinishAsync(OperationPhase result, string? message)
         {
-            // A resource that has returned may not have written its Secret yet.
-            if (
-                !FindUsers(cluster, cached)
-                    .Any(user => user.Key == operation.Record.Resource && StoresCredentialIn(user, removal.Secret))
-            )
-                await DeleteSecretAsync(operation.Record, removal, cancellationToken);
+            await DeleteSecretAsync(operation.Record, removal, cached, cancellationToken);
             await operation.FinishAsync(result, message, cancellationToken);
         }
     }
 
-    private static bool StoresCredentialIn(KafkaUser user, string? secret) =>
-        user.Spec.Authentication is not null && UserSecrets.KeyOf(user).Name == secret;
+    private static bool WillAdopt(KafkaUser user, KubeObject secret) =>
+        user.Spec.Authentication is not null
+        && UserSecrets.KeyOf(user) == secret.Key
+        && UserSecrets.IsOwnedBy(user, secret);
 
     private static IEnumerable<KafkaUser> FindUsers(ResourceKey cluster, ObservedState cached) =>
         cached
@@ -188,16 +181,18 @@ internal sealed class PostponedRemovals(
             await histories.UpdateAsync(user, history => history.WithoutGenerated(), cancellationToken);
     }
 
-    /// <summary>Deletes the retained Secret, unless its resource has returned and owns it again.</summary>
+    /// <summary>Deletes the retained Secret, unless its user has returned and may not have written it yet.</summary>
     private async Task DeleteSecretAsync(
         KafkaOperation record,
         PostponedRemoval removal,
+        ObservedState cached,
         CancellationToken cancellationToken
     )
     {
         if (
             await FindSecretAsync(record.Resource.Namespace, removal, cancellationToken) is not { } secret
-            || RetainedSecrets.FormerOwnerOf(secret) != record.Resource.Name
+            || !UserSecrets.IsRetainedFor(removal.UserName ?? record.Spec.Target, secret)
+            || FindUsers(record.Parent, cached).Any(user => WillAdopt(user, secret))
         )
             return;
         using var writes = WriteScope.BeginOperation(record);

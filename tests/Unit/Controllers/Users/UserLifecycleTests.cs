@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -200,6 +201,23 @@ public sealed class UserLifecycleTests
             var user = (await _fixture.FindAsync(UserFixture.User))!;
             Assert.Equal("renamed", user.At("status", "secret")?.GetString());
             Assert.Equal(user.Generation, user.At("status", "observedGeneration")?.GetInt64());
+        });
+
+    [Fact]
+    public void Secret_without_an_owner_is_retained_only_for_its_user_and_not_as_a_copy() =>
+        _fixture.Run(async () =>
+        {
+            await _fixture.ApplyAsync(World.User());
+            Assert.False(UserSecrets.IsRetainedFor("checkout", (await _fixture.FindAsync(UserFixture.Secret))!));
+
+            await _fixture.PatchAsync(UserFixture.Secret, """{"metadata": {"ownerReferences": null} }""");
+
+            var retained = (await _fixture.FindAsync(UserFixture.Secret))!;
+            Assert.True(UserSecrets.IsRetainedFor("checkout", retained));
+            Assert.False(UserSecrets.IsRetainedFor("billing", retained));
+            var copy = retained.ToNode();
+            copy["metadata"]!.AsObject().Remove("managedFields");
+            Assert.False(UserSecrets.IsRetainedFor("checkout", KubeObject.Of(ResourceType.Secrets, copy)));
         });
 
     [Fact]

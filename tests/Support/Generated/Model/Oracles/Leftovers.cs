@@ -1,3 +1,4 @@
+using System.Text.Json;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
@@ -36,14 +37,17 @@ internal static class Leftovers
             return WriteMatching
                 .OwnersInKubernetes(step.After, secret)
                 .Any(cluster => step.Active.Contains(cluster) || HasVolumes($"{cluster}"));
-        var user = step.After.Get(secret).Text("metadata", "annotations", "gitopskafka.io/retained-for");
+        if (step.After.Get(secret).Field("metadata", "ownerReferences").Exists())
+            return false;
+        var name = ObjectName.Parse(secret);
         return step
             .After.Under("kubernetes/KafkaOperation/")
             .Select(record => record.Value)
             .Any(record =>
                 record.Text("spec", "type") == "user-removal"
                 && record.Text("status", "phase") == "Waiting"
-                && record.Text("spec", "resource") == $"KafkaUser/{ObjectName.Parse(secret).Scope}/{user}"
+                && record.Text("spec", "resource")?.Split('/')[1] == name.Scope
+                && JsonElement.Parse(record.Text("status", "state") ?? "{}").Text("secret") == name.Name
                 && HasVolumes(record.Text("spec", "parent"))
             );
 
