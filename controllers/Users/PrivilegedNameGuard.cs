@@ -128,9 +128,9 @@ internal sealed class PrivilegedNameGuard(
         );
         return
         [
-            .. Certificate.ReadAllOrEmpty(SecretText.Read(access.ClientsCaSecret, CertificateSecrets.CertificateFile)),
-            .. Certificate.ReadAllOrEmpty(SecretText.Read(access.ClientsCaSecret, CertificateSecrets.CrossSignedFile)),
-            .. Certificate.ReadAllOrEmpty(SecretText.Read(trust, CertificateSecrets.CertificateFile)),
+            .. SecretText.ReadCertificates(access.ClientsCaSecret, CertificateSecrets.CertificateFile),
+            .. SecretText.ReadCertificates(access.ClientsCaSecret, CertificateSecrets.CrossSignedFile),
+            .. SecretText.ReadCertificates(trust, CertificateSecrets.CertificateFile),
         ];
     }
 

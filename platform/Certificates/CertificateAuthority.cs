@@ -144,6 +144,13 @@ public sealed class CertificateAuthority
         return Certificate.From(signed);
     }
 
+    /// <summary>
+    /// Returns whether a new certificate would expire later. Renewal is pointless if the CA's expiry would end the new
+    /// certificate just as early.
+    /// </summary>
+    internal bool CanExtend(Certificate current, DateTimeOffset newExpiry) =>
+        Earlier(newExpiry, Certificate.NotAfter) - current.NotAfter >= TimeSpan.FromSeconds(1);
+
     public override string ToString() => Certificate.ToString();
 
     private static DateTimeOffset Earlier(DateTimeOffset first, DateTimeOffset second) =>

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text;
 using GitOpsKafka.Platform.Objects;
 
@@ -15,6 +16,10 @@ public static class SecretText
             ? Encoding.UTF8.GetString(bytes, 0, length)
             : null;
     }
+
+    /// <inheritdoc cref="Certificate.ReadAllOrEmpty"/>
+    public static ImmutableArray<Certificate> ReadCertificates(KubeObject? secret, string file) =>
+        Certificate.ReadAllOrEmpty(Read(secret, file));
 
     public static PrivateKeyPem? ReadPrivateKey(KubeObject? secret, string file) =>
         Read(secret, file) is { } pem ? new PrivateKeyPem(pem) : null;

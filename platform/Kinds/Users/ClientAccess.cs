@@ -107,7 +107,7 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
         var storedAt = writes
             .Append(secret.At("metadata", "creationTimestamp"))
             .Max(time => time?.GetDateTimeOffset() ?? DateTimeOffset.MinValue);
-        return Certificate.ReadAllOrEmpty(SecretText.Read(secret, CertificateSecrets.CertificateFile)) is [var ca]
+        return SecretText.ReadCertificates(secret, CertificateSecrets.CertificateFile) is [var ca]
             && CertificateSecrets.GenerationOf(cluster.Metadata.Name, CaKind.Clients, ca) == 1
             && storedAt < ca.NotBefore + (2 * CertificateAuthority.ClockSkew);
     }
@@ -118,8 +118,8 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
     /// </summary>
     private static string ReadTrustedCas(KubeObject secret) =>
         string.Concat(
-            Certificate
-                .ReadAllOrEmpty(SecretText.Read(secret, CertificateSecrets.CertificateFile))
+            SecretText
+                .ReadCertificates(secret, CertificateSecrets.CertificateFile)
                 .Select(certificate => certificate.Pem)
         );
 }

@@ -37,12 +37,10 @@ public static class UserCertificates
         if (
             current is not null
             && current.Certificate.IssuerKeyId == issuer.Certificate.KeyId
-            && (RenewAt(current, user) > now || !WouldExpireLater(current, issuer, now + lifetime))
+            && (RenewAt(current, user) > now || !issuer.CanExtend(current.Certificate, now + lifetime))
         )
             return current;
-        var crossSigned = Certificate
-            .ReadAllOrEmpty(SecretText.Read(caSecret, CertificateSecrets.CrossSignedFile))
-            .FirstOrDefault();
+        var crossSigned = SecretText.ReadCertificates(caSecret, CertificateSecrets.CrossSignedFile).FirstOrDefault();
         return CertificateIssuer.ForClient(issuer, crossSigned, user.UserName, lifetime, now);
     }
 
@@ -50,17 +48,4 @@ public static class UserCertificates
         user.Spec.Authentication?.RenewalDays is { } days
             ? issued.Certificate.NotAfter - TimeSpan.FromDays(days)
             : CertificateTimes.RenewAt(issued.Certificate);
-
-    /// <summary>
-    /// Returns whether a new certificate would expire later. Renewal is pointless if the CA's expiry would end the new
-    /// certificate just as early.
-    /// </summary>
-    private static bool WouldExpireLater(
-        IssuedCertificate current,
-        CertificateAuthority issuer,
-        DateTimeOffset newExpiry
-    ) =>
-        (newExpiry < issuer.Certificate.NotAfter ? newExpiry : issuer.Certificate.NotAfter)
-            - current.Certificate.NotAfter
-        >= TimeSpan.FromSeconds(1);
 }

@@ -34,15 +34,8 @@ public abstract record UserCredential
 
     private static WithCertificate? ReadCertificate(KubeObject? secret)
     {
-        if (
-            SecretText.ReadPrivateKey(secret, UserSecrets.KeyFile) is not { } key
-            || Certificate.ReadAllOrEmpty(SecretText.Read(secret, UserSecrets.CertificateFile))
-                is not [var certificate, ..] chain
-        )
-            return null;
-        using var signingKey = SigningKey.TryRead(key);
-        return signingKey?.PublicKey == certificate.PublicKey
-            ? new WithCertificate(new IssuedCertificate(key, chain))
-            : null;
+        var key = SecretText.ReadPrivateKey(secret, UserSecrets.KeyFile);
+        var chain = SecretText.ReadCertificates(secret, UserSecrets.CertificateFile);
+        return IssuedCertificate.TryCreate(key, chain) is { } issued ? new WithCertificate(issued) : null;
     }
 }

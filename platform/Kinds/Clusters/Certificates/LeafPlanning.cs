@@ -80,12 +80,9 @@ internal static class LeafPlanning
             return "CA changed";
         if (hasTrustChanged)
             return "truststore changed";
-        // Do not renew if the CA's expiry would make the new certificate expire just as early.
-        var newExpiry =
-            now + times.LeafLifetime < ca.Certificate.NotAfter ? now + times.LeafLifetime : ca.Certificate.NotAfter;
         return
             CertificateTimes.RenewAt(leaf.Certificate) <= now
-            && newExpiry - leaf.Certificate.NotAfter >= TimeSpan.FromSeconds(1)
+            && ca.CanExtend(leaf.Certificate, now + times.LeafLifetime)
             ? "due for renewal"
             : null;
     }

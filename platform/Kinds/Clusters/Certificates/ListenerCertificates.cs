@@ -81,10 +81,7 @@ internal static class ListenerCertificates
     /// </summary>
     private static IssuedCertificate? Read(KubeObject? secret, CertificateAndKey source)
     {
-        ImmutableArray<Certificate> chain =
-        [
-            .. Certificate.ReadAllOrEmpty(SecretText.Read(secret, source.Certificate)).Distinct(),
-        ];
+        ImmutableArray<Certificate> chain = [.. SecretText.ReadCertificates(secret, source.Certificate).Distinct()];
         if (
             chain.IsEmpty
             || SecretText.ReadPrivateKey(secret, source.Key) is not { } pem

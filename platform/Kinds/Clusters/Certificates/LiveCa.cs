@@ -90,13 +90,11 @@ public sealed record LiveCa
                 Read(keySecret, CertificateSecrets.NextCertificateFile, CertificateSecrets.NextKeyFile, now)
                 as CaReadResult.Usable
             )?.Ca,
-            CrossSigned = Certificate
-                .ReadAllOrEmpty(SecretText.Read(keySecret, CertificateSecrets.CrossSignedFile))
-                .FirstOrDefault(),
+            CrossSigned = SecretText.ReadCertificates(keySecret, CertificateSecrets.CrossSignedFile).FirstOrDefault(),
             UserProvided = ReadUserProvided(provided, now),
             Trust = trustSecret is null
                 ? null
-                : Certificate.ReadAllOrEmpty(SecretText.Read(trustSecret, CertificateSecrets.CertificateFile)),
+                : SecretText.ReadCertificates(trustSecret, CertificateSecrets.CertificateFile),
             IsTrustModifiedExternally =
                 trustSecret is not null
                 && !FieldOwners
@@ -121,8 +119,8 @@ public sealed record LiveCa
             return Read(secret, CertificateSecrets.CertificateFile, CertificateSecrets.KeyFile, now);
         var text = SecretText.Read(secret, TlsCertificate);
         var chain = Certificate.ReadAllOrEmpty(text);
-        var roots = Certificate
-            .ReadAllOrEmpty(SecretText.Read(secret, CertificateSecrets.CertificateFile))
+        var roots = SecretText
+            .ReadCertificates(secret, CertificateSecrets.CertificateFile)
             .Where(root =>
                 !chain.Contains(root) && chain.Any(issued => !issued.IsSelfIssued && issued.Issuer == root.Subject)
             );

@@ -45,10 +45,7 @@ public sealed record LiveLeafCertificates
             Pods = pods,
             Previous = pods.Keys.ToImmutableDictionary(
                 pod => pod,
-                pod =>
-                    Certificate.ReadAllOrEmpty(
-                        SecretText.Read(secret, CertificateSecrets.PreviousCertificatesFile(pod))
-                    ),
+                pod => SecretText.ReadCertificates(secret, CertificateSecrets.PreviousCertificatesFile(pod)),
                 StringComparer.Ordinal
             ),
             Listeners = ReadAll(secret, CertificateSecrets.ListenerFile("")),
@@ -72,14 +69,8 @@ public sealed record LiveLeafCertificates
             .ToImmutableSortedDictionary(entry => entry.Name, entry => entry.Leaf!, StringComparer.Ordinal);
     }
 
-    private static IssuedCertificate? Read(string? keystore)
-    {
-        if (keystore is null || Certificate.ReadAllOrEmpty(keystore) is not [var certificate, ..] chain)
-            return null;
-        var key = new PrivateKeyPem(
-            keystore[..Math.Max(0, keystore.IndexOf("-----BEGIN CERTIFICATE", StringComparison.Ordinal))]
-        );
-        using var signingKey = SigningKey.TryRead(key);
-        return signingKey?.PublicKey == certificate.PublicKey ? new IssuedCertificate(key, chain) : null;
-    }
+    private static IssuedCertificate? Read(string? keystore) =>
+        keystore?.Split("-----BEGIN CERTIFICATE") is [var key, ..]
+            ? IssuedCertificate.TryCreate(new PrivateKeyPem(key), Certificate.ReadAllOrEmpty(keystore))
+            : null;
 }

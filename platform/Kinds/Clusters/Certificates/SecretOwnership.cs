@@ -60,7 +60,7 @@ public sealed class SecretOwnership(KafkaCluster cluster, string uid)
         && certificates.TrueForAll(ca => CertificateSecrets.GenerationOf(clusterName, kind, ca) is not null);
 
     private static List<Certificate> CertificatesOf(KubeObject? secret) =>
-        [.. Certificate.ReadAllOrEmpty(SecretText.Read(secret, CertificateSecrets.CertificateFile))];
+        [.. SecretText.ReadCertificates(secret, CertificateSecrets.CertificateFile)];
 
     /// <summary>
     /// A secret manager may supply the CA under the generated name. The cluster can issue certificates with it if the

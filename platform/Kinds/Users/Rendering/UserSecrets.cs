@@ -48,7 +48,7 @@ public static class UserSecrets
         if (SecretText.Read(secret, UsernameFile) is { } name)
             return RotationNames.IsNameOf(userName, name);
         return userName.Length <= DistinguishedNames.MaxCommonNameLength
-            && Certificate.ReadAllOrEmpty(SecretText.Read(secret, CertificateFile)) is [var certificate, ..]
+            && SecretText.ReadCertificates(secret, CertificateFile) is [var certificate, ..]
             && certificate.Subject == DistinguishedNames.FromCommonName(userName).Name;
     }
 
