@@ -3,6 +3,9 @@ namespace GitOpsKafka.Platform.Certificates;
 /// <summary>The lifetimes and renewal times of certificates. Immutable.</summary>
 public sealed record CertificateTimes
 {
+    /// <summary>The longest time before its expiry at which a certificate causes a warning.</summary>
+    private static readonly TimeSpan WarnBefore = TimeSpan.FromDays(30);
+
     /// <value>The lifetime of a generated CA. The default is five years.</value>
     public TimeSpan CaLifetime { get; init; } = TimeSpan.FromDays(5 * 365);
 
@@ -21,12 +24,6 @@ public sealed record CertificateTimes
     /// </value>
     public TimeSpan ClientsGrace { get; init; } = TimeSpan.FromDays(365);
 
-    /// <value>
-    /// The longest time before its expiry at which a certificate causes a warning. See <see cref="WarnAt"/>. The
-    /// default is 30 days.
-    /// </value>
-    public TimeSpan WarnBefore { get; init; } = TimeSpan.FromDays(30);
-
     /// <summary>Returns when a certificate is renewed, which is when a third of its lifetime remains.</summary>
     public static DateTimeOffset RenewAt(Certificate certificate) => certificate.NotAfter - (certificate.Lifetime / 3);
 
@@ -42,6 +39,6 @@ public sealed record CertificateTimes
     /// Returns when to warn about a certificate's expiry. By then its renewal is long overdue, even if its lifetime is
     /// only a few minutes.
     /// </summary>
-    public DateTimeOffset WarnAt(Certificate certificate) =>
+    public static DateTimeOffset WarnAt(Certificate certificate) =>
         certificate.NotAfter - (WarnBefore < certificate.Lifetime / 6 ? WarnBefore : certificate.Lifetime / 6);
 }

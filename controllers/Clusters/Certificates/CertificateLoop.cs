@@ -52,7 +52,7 @@ internal sealed class CertificateLoop(
             is not { } result
         )
             return LoopResult.Done;
-        var expiries = CertificateExpiry.InUse(result.State, result.Desired, result.Desired.Times, time.GetUtcNow());
+        var expiries = CertificateExpiry.All(result.State, result.Desired, time.GetUtcNow());
         metrics.Set(cluster.Key, new CertificateHealth(expiries, result.Plan.Problems));
         await warnings.WarnAsync(cluster.Key, result, expiries, cancellationToken);
         // Every worker needs the certificates for its metrics, and writes to their Secrets have preconditions. Reloads

@@ -52,13 +52,7 @@ internal static class CaPlanning
     /// that case, nothing has to change for nodes or clients.
     /// </summary>
     private static bool IsLostCaRestored(LiveCa live) =>
-        live
-            is {
-                UsableCa: null,
-                OrphanedCertificates.IsEmpty: true,
-                Next: { } next,
-                UserProvided: CaReadResult.Usable { Ca: var provided }
-            }
+        live is { UsableCa: null, OrphanedCertificates.IsEmpty: true, Next: { } next, ProvidedCa: { } provided }
         && provided.Certificate != next.Certificate;
 
     /// <summary>Returns the newest of the CAs that issued the certificates in use.</summary>
@@ -74,7 +68,7 @@ internal static class CaPlanning
         DateTimeOffset now
     )
     {
-        if (live.UserProvided is CaReadResult.Usable { Ca: var provided })
+        if (live.ProvidedCa is { } provided)
             return provided.Certificate == live.UsableCa?.Certificate
                 ? null
                 : new(kind, provided, null, "a different user-provided CA is configured");

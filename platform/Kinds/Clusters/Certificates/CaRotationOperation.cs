@@ -41,7 +41,7 @@ public sealed class CaRotationOperation : OperationType
         // Another rotation has taken over, and the nodes leave the replaced CA with that one.
         if (ca.Next is not null)
             return null;
-        var isProvided = ca.UserProvided is CaReadResult.Usable provided && provided.Ca.Certificate == ca.Certificate;
+        var isProvided = ca.ProvidedCa is { } provided && provided.Certificate == ca.Certificate;
         return isProvided || record.Spec.Target != TargetOf(stage.Kind, ca.Certificate, view)
             ? OperationResult.Succeeded
             : new(OperationPhase.Unconfirmed, "the Secret with the key of the new CA was deleted or replaced");

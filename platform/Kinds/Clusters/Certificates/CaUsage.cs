@@ -51,13 +51,9 @@ internal static class CaUsage
             OrphanedCertificates =
                 current is CaReadResult.Usable
                     ? []
-                    :
-                    [
-                        .. inUse.Where(certificate =>
-                            live.UserProvided is not CaReadResult.Usable provided
-                            || !BelongsTo(provided.Ca, certificate)
-                        ),
-                    ],
+                    : inUse.RemoveAll(certificate =>
+                        live.ProvidedCa is { } provided && BelongsTo(provided, certificate)
+                    ),
         };
     }
 

@@ -13,19 +13,22 @@ public sealed record CertificateExpiry(string Name, DateTimeOffset NotAfter, boo
 {
     /// <summary>
     /// Returns the expiry of every certificate, soonest first. A CA is included even if it can no longer issue
-    /// certificates.
+    /// certificates. The certificates of removed nodes are not, because they stay in their Secret and are not renewed.
     /// </summary>
     public static ImmutableArray<CertificateExpiry> All(
         CertificateState state,
-        CertificateTimes times,
+        DesiredCertificates desired,
         DateTimeOffset now
     )
     {
         var caExpiries = new[] { CaKind.Cluster, CaKind.Clients }
             .Where(kind => state.Of(kind).Certificate is not null)
             .Select(kind => Of($"{CertificateSecrets.KindName(kind)}-ca", state.Of(kind).Certificate!));
+        var pods = desired.AllGroups.SelectMany(group => group.Nodes).Select(node => node.Pod).ToHashSet();
         var leafExpiries = state
-            .Leaves.Values.SelectMany(leaves => leaves.Pods.Concat(leaves.Listeners))
+            .Leaves.Values.SelectMany(leaves =>
+                leaves.Pods.Where(leaf => pods.Contains(leaf.Key)).Concat(leaves.Listeners)
+            )
             .Select(leaf => Of(leaf.Key, leaf.Value.Certificate));
         return
         [
@@ -36,19 +39,6 @@ public sealed record CertificateExpiry(string Name, DateTimeOffset NotAfter, boo
         ];
 
         CertificateExpiry Of(string name, Certificate certificate) =>
-            new(name, certificate.NotAfter, times.WarnAt(certificate) <= now);
-    }
-
-    /// <summary>Omits the certificates of removed nodes, which stay in their Secret and are not renewed.</summary>
-    public static ImmutableArray<CertificateExpiry> InUse(
-        CertificateState state,
-        DesiredCertificates desired,
-        CertificateTimes times,
-        DateTimeOffset now
-    )
-    {
-        var removed = state.Leaves.Values.SelectMany(leaves => leaves.Pods.Keys).ToHashSet(StringComparer.Ordinal);
-        removed.ExceptWith(desired.AllGroups.SelectMany(group => group.Nodes).Select(node => node.Pod));
-        return All(state, times, now).RemoveAll(expiry => removed.Contains(expiry.Name));
+            new(name, certificate.NotAfter, CertificateTimes.WarnAt(certificate) <= now);
     }
 }

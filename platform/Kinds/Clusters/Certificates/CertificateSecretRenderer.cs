@@ -21,11 +21,16 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
     public SecretWrite Render(CertificateStep step, CertificateState state, DateTimeOffset now) =>
         step switch
         {
-            CertificateStep.MakeAuthority make => RenderNewKeySecret(
+            CertificateStep.MakeAuthority make => RenderKeySecret(
                 make.Kind,
+                state.Of(make.Kind),
                 CaFiles(make.UserProvided ?? CreateCa(make.Kind, state.Of(make.Kind), now))
             ),
-            CertificateStep.NoteLostKey note => RenderNewKeySecret(note.Kind, CaFiles(note.Certificate.Pem, key: null)),
+            CertificateStep.NoteLostKey note => RenderKeySecret(
+                note.Kind,
+                state.Of(note.Kind),
+                CaFiles(note.Certificate.Pem, key: null)
+            ),
             CertificateStep.PrepareAuthority prepare => RenderPreparedCa(prepare, state.Of(prepare.Kind), now),
             CertificateStep.PromoteAuthority promote => RenderPromotedCa(promote.Kind, state.Of(promote.Kind), now),
             CertificateStep.PublishTrust publish => RenderTrustSecret(publish, state.Of(publish.Kind), now),
@@ -35,34 +40,23 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
             _ => throw new System.Diagnostics.UnreachableException(),
         };
 
-    private SecretWrite RenderNewKeySecret(CaKind kind, Dictionary<string, string> files) =>
-        RenderKeySecret(kind, "", files, next: null, crossSigned: null, handled: null);
-
     private SecretWrite RenderPreparedCa(CertificateStep.PrepareAuthority step, LiveCa live, DateTimeOffset now)
     {
         var next = step.UserProvided ?? CreateCa(step.Kind, live, now);
-        var handled = CertificateAnnotations.AddHandled(live.HandledRequests, step.Request);
         // If no certificate of an unusable CA is in use, for example because the CA has expired, a phased rotation
         // would protect nothing.
-        return live.UsableCa is null && live.OrphanedCertificates.IsEmpty
-            ? RenderKeySecret(step.Kind, live.KeyVersion, CaFiles(next), next: null, crossSigned: null, handled)
-            : RenderKeySecret(step.Kind, live.KeyVersion, CaFiles(live), next, live.CrossSigned, handled);
+        if (live.UsableCa is null && live.OrphanedCertificates.IsEmpty)
+            return RenderKeySecret(step.Kind, live, CaFiles(next), request: step.Request);
+
+        // The files of the current CA stay unchanged, even if the CA is unusable, because a user may still fix it.
+        var files = CaFiles(live.CertificateText, live.Key);
+        files[CertificateSecrets.NextCertificateFile] = next.CertificatesPem;
+        files[CertificateSecrets.NextKeyFile] = next.Key.Reveal();
+        return RenderKeySecret(step.Kind, live, files, live.CrossSigned, step.Request);
     }
 
     private SecretWrite RenderPromotedCa(CaKind kind, LiveCa live, DateTimeOffset now) =>
-        RenderKeySecret(
-            kind,
-            live.KeyVersion,
-            CaFiles(live.Next!),
-            next: null,
-            live.UsableCa?.CrossSign(live.Next!, now),
-            live.HandledRequests
-        );
-
-    /// <summary>
-    /// Returns the files of the current CA unchanged, even if the CA is unusable, because a user may still fix it.
-    /// </summary>
-    private static Dictionary<string, string> CaFiles(LiveCa live) => CaFiles(live.CertificateText, live.Key);
+        RenderKeySecret(kind, live, CaFiles(live.Next!), live.UsableCa?.CrossSign(live.Next!, now));
 
     private static Dictionary<string, string> CaFiles(CertificateAuthority ca) => CaFiles(ca.CertificatesPem, ca.Key);
 
@@ -77,28 +71,24 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
         return files;
     }
 
+    /// <param name="request">The rotation request that the write handles, if any.</param>
     private SecretWrite RenderKeySecret(
         CaKind kind,
-        string version,
+        LiveCa live,
         Dictionary<string, string> files,
-        CertificateAuthority? next,
-        Certificate? crossSigned,
-        string? handled
+        Certificate? crossSigned = null,
+        string? request = null
     )
     {
-        if (next is not null)
-            (files[CertificateSecrets.NextCertificateFile], files[CertificateSecrets.NextKeyFile]) = (
-                next.CertificatesPem,
-                next.Key.Reveal()
-            );
         if (crossSigned is not null)
             files[CertificateSecrets.CrossSignedFile] = crossSigned.Pem;
-        var annotations = handled is null
-            ? null
-            : new Dictionary<string, string> { [CertificateAnnotations.HandledRequests] = handled };
+        var annotations = CertificateAnnotations.AddHandled(live.HandledRequests, request) is { } handled
+            ? new Dictionary<string, string> { [CertificateAnnotations.HandledRequests] = handled }
+            : null;
+        var name = CertificateSecrets.KeySecretName(desired.Cluster, kind);
         return new SecretWrite(
-            BuildSecret(CertificateSecrets.KeySecretName(desired.Cluster, kind), null, version, annotations, files),
-            IsNew: version.Length == 0
+            BuildSecret(name, null, live.KeyVersion, annotations, files),
+            IsNew: live.KeyVersion.Length == 0
         );
     }
 

@@ -20,8 +20,7 @@ public sealed record CertificateState
     /// The user-provided certificate of each listener. A listener has no entry if its certificate is missing or nodes
     /// could not load it.
     /// </summary>
-    public ImmutableDictionary<string, IssuedCertificate> UserProvided { get; private init; } =
-        ImmutableDictionary.Create<string, IssuedCertificate>(StringComparer.Ordinal);
+    public ImmutableDictionary<string, IssuedCertificate> UserProvided { get; private init; } = [];
 
     /// <summary>
     /// The SHA-256 thumbprint, in hexadecimal, that all listeners of a <see cref="TlsNode"/> serve, keyed by
@@ -30,8 +29,7 @@ public sealed record CertificateState
     public required ImmutableDictionary<string, string> ServedThumbprints { get; init; }
 
     /// <summary>The container start time of each pod. A pod has no entry if it is not running or is unknown.</summary>
-    public ImmutableDictionary<string, DateTimeOffset> StartTimes { get; init; } =
-        ImmutableDictionary.Create<string, DateTimeOffset>(StringComparer.Ordinal);
+    public ImmutableDictionary<string, DateTimeOffset> StartTimes { get; init; } = [];
 
     /// <param name="secrets">
     /// The existing Secrets among <see cref="CertificateSecrets.ObjectKeys"/>. A missing entry means that the Secret

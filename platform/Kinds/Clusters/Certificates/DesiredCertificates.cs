@@ -20,11 +20,10 @@ public sealed record DesiredCertificates(string Cluster, string Namespace, Immut
     /// The names of the Secrets with the <c>ca.crt</c> and <c>ca.key</c> of user-provided CAs. A CA without an entry is
     /// generated.
     /// </summary>
-    public ImmutableDictionary<CaKind, string> UserProvidedCaSecrets { get; init; } =
-        ImmutableDictionary<CaKind, string>.Empty;
+    public ImmutableDictionary<CaKind, string> UserProvidedCaSecrets { get; init; } = [];
 
     /// <summary>The rotation requests in the annotation <see cref="RotationRequests.Annotation"/>.</summary>
-    public ImmutableDictionary<CaKind, string> Rotations { get; init; } = ImmutableDictionary<CaKind, string>.Empty;
+    public ImmutableDictionary<CaKind, string> Rotations { get; init; } = [];
 
     /// <summary>Whether a requested rotation must not begin yet. Renewals are not affected.</summary>
     public bool DefersRotations { get; init; }

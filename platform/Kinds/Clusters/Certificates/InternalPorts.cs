@@ -63,22 +63,18 @@ public static class InternalPorts
         if (FindKnownTrust(issuers, desired, state) is { } trust)
             return trust;
         var live = state.Cluster;
-        var provided = (live.UserProvided as CaReadResult.Usable)?.Ca;
         var isProvided = desired.UserProvidedCaSecrets.ContainsKey(CaKind.Cluster);
         if (isProvided && IssuingCasOf(live).Count == 0)
             return "its cluster CA is not known yet: provide that CA";
         // The holder of a certificate can present the intermediate CAs that the Secret omits.
-        var known = issuers.Concat(live.LastTrust).Concat(provided?.Certificates ?? []).ToList();
+        var known = issuers.Concat(live.LastTrust).Concat(live.ProvidedCa?.Certificates ?? []).ToList();
         return isProvided && !ReachesRoot(issuers[0], known)
             ? "the clients CA may be below its cluster CA: add the whole chain to ca.crt of the clients CA"
             : null;
     }
 
-    private static List<Certificate> IssuingCasOf(LiveCa live)
-    {
-        var provided = (live.UserProvided as CaReadResult.Usable)?.Ca;
-        return [.. new[] { live.Certificate, live.Next?.Certificate, provided?.Certificate }.OfType<Certificate>()];
-    }
+    private static List<Certificate> IssuingCasOf(LiveCa live) =>
+        [.. new[] { live.Certificate, live.Next?.Certificate, live.ProvidedCa?.Certificate }.OfType<Certificate>()];
 
     /// <summary>A controller trusts a replaced cluster CA until it restarts, although no Secret has that CA.</summary>
     private static IEnumerable<string> FindRetiredKeyIds(CertificateGroup nodes, CertificateState state)

@@ -53,6 +53,8 @@ public sealed record LiveCa
 
     public CertificateAuthority? UsableCa => (Current as CaReadResult.Usable)?.Ca;
 
+    internal CertificateAuthority? ProvidedCa => (UserProvided as CaReadResult.Usable)?.Ca;
+
     /// <summary>
     /// The certificate of the current CA, even if the CA is unusable. Null if no certificate can be read.
     /// </summary>

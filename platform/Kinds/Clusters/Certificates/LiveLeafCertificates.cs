@@ -17,8 +17,7 @@ public sealed record LiveLeafCertificates
         ImmutableSortedDictionary.Create<string, IssuedCertificate>(StringComparer.Ordinal);
 
     /// <summary>The previous certificates of each pod, newest first.</summary>
-    public ImmutableDictionary<string, ImmutableArray<Certificate>> Previous { get; private init; } =
-        ImmutableDictionary.Create<string, ImmutableArray<Certificate>>(StringComparer.Ordinal);
+    public ImmutableDictionary<string, ImmutableArray<Certificate>> Previous { get; private init; } = [];
 
     /// <summary>The copy of the user-provided certificate of each listener that has one.</summary>
     public ImmutableSortedDictionary<string, IssuedCertificate> Listeners { get; private init; } =

@@ -13,28 +13,11 @@ public static class RotationRequests
     public const string Annotation = MetadataKeys.RotateCa;
 
     /// <summary>Returns the request for each CA. Entries that name no CA are ignored.</summary>
-    public static ImmutableDictionary<CaKind, string> Parse(string? annotation)
-    {
-        var requests = ImmutableDictionary.CreateBuilder<CaKind, string>();
-        foreach (
-            var entry in (annotation ?? "").Split(
-                ',',
-                StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries
-            )
-        )
-        {
-            if (ParseKind(entry.Split(':')[0]) is { } kind)
-                requests[kind] = entry;
-        }
-
-        return requests.ToImmutable();
-    }
-
-    private static CaKind? ParseKind(string entry) =>
-        entry switch
-        {
-            "cluster" => CaKind.Cluster,
-            "clients" => CaKind.Clients,
-            _ => null,
-        };
+    public static ImmutableDictionary<CaKind, string> Parse(string? annotation) =>
+        ImmutableDictionary<CaKind, string>.Empty.SetItems(
+            from entry in (annotation ?? "").Split(',', StringSplitOptions.TrimEntries)
+            from kind in Enum.GetValues<CaKind>()
+            where entry.Split(':')[0] == CertificateSecrets.KindName(kind)
+            select KeyValuePair.Create(kind, entry)
+        );
 }

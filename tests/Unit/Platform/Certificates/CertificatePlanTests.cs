@@ -156,7 +156,7 @@ public sealed class CertificatePlanTests
         _harness.AdvanceTime(TimeSpan.FromDays(250));
         _harness.ApplyAllSteps();
         Assert.Contains("orders-brokers-1", _harness.State.Leaves["orders-brokers"].Pods.Keys);
-        var reported = CertificateExpiry.InUse(_harness.State, _harness.Desired, _harness.Desired.Times, _harness.Now);
+        var reported = CertificateExpiry.All(_harness.State, _harness.Desired, _harness.Now);
         Assert.Equal(["clients-ca", "cluster-ca", "orders-brokers-0"], reported.Select(expiry => expiry.Name).Order());
         _harness.AdvanceTime(TimeSpan.FromDays(250));
         _harness.ApplyAllSteps();
@@ -265,11 +265,7 @@ public sealed class CertificatePlanTests
     {
         _harness.ApplyAllSteps();
 
-        var expiries = CertificateExpiry.All(
-            _harness.State,
-            _harness.Desired.Times,
-            _harness.Now + TimeSpan.FromDays(336)
-        );
+        var expiries = CertificateExpiry.All(_harness.State, _harness.Desired, _harness.Now + TimeSpan.FromDays(336));
 
         Assert.Equal(
             ["orders-brokers-0", "orders-brokers-1", "clients-ca", "cluster-ca"],
@@ -277,7 +273,7 @@ public sealed class CertificatePlanTests
         );
         Assert.Equal([true, true, false, false], expiries.Select(expiry => expiry.IsExpiringSoon));
         Assert.DoesNotContain(
-            CertificateExpiry.All(_harness.State, _harness.Desired.Times, _harness.Now + TimeSpan.FromDays(334)),
+            CertificateExpiry.All(_harness.State, _harness.Desired, _harness.Now + TimeSpan.FromDays(334)),
             expiry => expiry.IsExpiringSoon
         );
     }
@@ -296,9 +292,8 @@ public sealed class CertificatePlanTests
         _harness.AdvanceTime(notAfter - _harness.Now + TimeSpan.FromDays(1));
         _harness.ApplyAllSteps();
 
-        var expired = Assert.Single(
-            CertificateExpiry.All(_harness.State, _harness.Desired.Times, _harness.Now),
-            expiry => expiry.Name == "clients-ca"
+        var expired = Assert.Single(CertificateExpiry.All(_harness.State, _harness.Desired, _harness.Now), expiry =>
+            expiry.Name == "clients-ca"
         );
 
         Assert.Equal((notAfter, true), (expired.NotAfter, expired.IsExpiringSoon));
@@ -322,11 +317,11 @@ public sealed class CertificatePlanTests
         };
         _harness.ApplyAllSteps();
 
-        Assert.DoesNotContain(CertificateExpiry.All(_harness.State, _harness.Desired.Times, _harness.Now), expiry =>
+        Assert.DoesNotContain(CertificateExpiry.All(_harness.State, _harness.Desired, _harness.Now), expiry =>
             expiry.IsExpiringSoon
         );
         Assert.Contains(
-            CertificateExpiry.All(_harness.State, _harness.Desired.Times, _harness.Now + TimeSpan.FromMinutes(5.5)),
+            CertificateExpiry.All(_harness.State, _harness.Desired, _harness.Now + TimeSpan.FromMinutes(5.5)),
             expiry => expiry.IsExpiringSoon
         );
     }

@@ -70,7 +70,7 @@ public sealed class ListenerCertificateTests
         Assert.Equal<string>(["orders-brokers-1/public"], NodesNotLoaded(next, first));
         Assert.Empty(NodesNotLoaded(next, next));
         Assert.Equal(nodeKeystore, _harness.ReadFile("orders-brokers-certs", "orders-brokers-0.pem"));
-        Assert.Contains(CertificateExpiry.All(_harness.State, _harness.Desired.Times, _harness.Now), expiry =>
+        Assert.Contains(CertificateExpiry.All(_harness.State, _harness.Desired, _harness.Now), expiry =>
             expiry.Name == "public" && expiry.NotAfter == next.Certificate.NotAfter
         );
     }

@@ -37,7 +37,7 @@ public sealed class LostKeyTests
                 + "is issued before then  [CERT-012]",
             Assert.Single(_harness.Plan().Problems).ToString()
         );
-        Assert.Contains(CertificateExpiry.All(_harness.State, _harness.Desired.Times, _harness.Now), expiry =>
+        Assert.Contains(CertificateExpiry.All(_harness.State, _harness.Desired, _harness.Now), expiry =>
             expiry.Name == "cluster-ca" && expiry.NotAfter == before.NotAfter
         );
         _harness.AdvanceTime(GracePeriod - TimeSpan.FromMinutes(1));

@@ -118,7 +118,7 @@ public sealed class OperatorCertificateTests
 
         Assert.Contains(
             "gitopskafka-operator",
-            CertificateExpiry.All(_harness.State, _harness.Desired.Times, _harness.Now).Select(expiry => expiry.Name)
+            CertificateExpiry.All(_harness.State, _harness.Desired, _harness.Now).Select(expiry => expiry.Name)
         );
     }
 
