@@ -24,26 +24,17 @@ internal sealed class BrokerCertificateReloader(IKafkaAdminProvider kafka, ILogg
         foreach (var node in nodes)
         {
             // A controller-only node does not accept this client request. It loads its certificate when it restarts.
-            if (node.BrokerId is { } broker)
-                await ReloadAsync(cluster, broker, node.Listeners[0].Name, cancellationToken);
-        }
-    }
-
-    private async Task ReloadAsync(
-        ResourceKey cluster,
-        int broker,
-        string listener,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            await kafka.For(cluster).ReloadCertificatesAsync(broker, listener, cancellationToken);
-            logger.CertificateReloadRequested(cluster, broker);
-        }
-        catch (ServerApiException failure)
-        {
-            logger.CertificateReloadFailed(failure, cluster, broker);
+            if (node.BrokerId is not { } broker)
+                continue;
+            try
+            {
+                await kafka.For(cluster).ReloadCertificatesAsync(broker, node.Listeners[0].Name, cancellationToken);
+                logger.CertificateReloadRequested(cluster, broker);
+            }
+            catch (ServerApiException failure)
+            {
+                logger.CertificateReloadFailed(failure, cluster, broker);
+            }
         }
     }
 }

@@ -44,18 +44,6 @@ internal sealed class CertificateReconciler(
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
-    private static readonly ImmutableDictionary<string, string> NothingServed = [];
-
-    /// <summary>
-    /// Performs the steps that do not depend on the certificates that the nodes serve. Does nothing if the cluster does
-    /// not exist yet or does not use TLS.
-    /// </summary>
-    public Task<CertificateReconcileResult?> ReconcileAsync(
-        KafkaCluster cluster,
-        ObservedState observed,
-        CancellationToken cancellationToken
-    ) => ReconcileAsync(cluster, generation: null, observed, NothingServed, cancellationToken);
-
     /// <summary>
     /// Issues the certificates for a spec that may not be stored yet. It writes nothing while a listener's Secret is
     /// missing, because the nodes keep running with the stored spec, which needs its own names and keystores.
@@ -73,18 +61,20 @@ internal sealed class CertificateReconciler(
         if (desired.Nodes.Any(nodes => !nodes.Listeners.IsEmpty))
         {
             var secrets = await ReadSecretsAsync(desired, live.Uid, cancellationToken);
-            var state = CertificateState.Of(desired, secrets, NothingServed, time.GetUtcNow());
+            var state = CertificateState.Of(desired, secrets, served: [], time.GetUtcNow());
             if (CertificatePlan.Next(desired, state, time.GetUtcNow()).WaitingFor is { } missing)
                 return missing;
         }
 
-        var result = await RunStepsAsync(live, annotatedCluster, observed, NothingServed, cancellationToken);
+        var result = await RunStepsAsync(live, annotatedCluster, observed, served: [], cancellationToken);
         return result.Plan.WaitingFor;
     }
 
     /// <param name="generation">The generation of a cached spec, which must still be that of the cluster.</param>
     /// <param name="observed">Contains the Services and pods.</param>
-    /// <param name="served">See <see cref="CertificateState.ServedThumbprints"/>.</param>
+    /// <param name="served">
+    /// See <see cref="CertificateState.ServedThumbprints"/>. If it is empty, the steps that depend on it are omitted.
+    /// </param>
     /// <returns>
     /// The resulting state; null if the cluster does not exist yet, has changed, cannot be parsed or does not use TLS.
     /// </returns>

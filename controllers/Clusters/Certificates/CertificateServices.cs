@@ -34,7 +34,6 @@ internal static class CertificateServices
             .AddSingleton<ServedCertificateReader>()
             .AddSingleton<BrokerCertificateReloader>()
             .AddSingleton<CertificateRestartAnnotator>()
-            .AddSingleton<CertificateLoadTracker>()
             .AddSingleton<CertificateWarnings>()
             .AddLoop<CertificateLoop>();
     }

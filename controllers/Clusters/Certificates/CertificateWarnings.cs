@@ -13,7 +13,6 @@ namespace GitOpsKafka.Controllers.Clusters.Certificates;
 /// owns the cluster. Thread-safe; the history of warnings is held only in memory.
 /// </summary>
 internal sealed class CertificateWarnings(
-    CertificateLoadTracker loadTracker,
     WorkerAssignment assignment,
     KubernetesEventRecorder events,
     TimeProvider time,
@@ -21,6 +20,15 @@ internal sealed class CertificateWarnings(
 )
 {
     private static readonly TimeSpan RepeatInterval = TimeSpan.FromDays(1);
+
+    /// <summary>
+    /// The kubelet needs at most two minutes to update a Secret. A broker that takes this long has rejected the
+    /// certificate or is down.
+    /// </summary>
+    private static readonly TimeSpan OverdueAfter = TimeSpan.FromMinutes(10);
+
+    /// <summary>Since when each node of a cluster has not loaded the certificate in its Secret.</summary>
+    private readonly ConcurrentDictionary<ResourceKey, Dictionary<string, DateTimeOffset>> _pendingSince = new();
     private readonly ConcurrentDictionary<(ResourceKey Cluster, string Message), DateTimeOffset> _lastWarnedAt = new();
 
     public async Task WarnAsync(
@@ -30,7 +38,11 @@ internal sealed class CertificateWarnings(
         CancellationToken cancellationToken
     )
     {
-        var overduePods = loadTracker.Update(cluster, result.Plan.NodesToReload);
+        var (now, known) = (time.GetUtcNow(), _pendingSince.GetValueOrDefault(cluster) ?? []);
+        var pending = result
+            .Plan.NodesToReload.Distinct()
+            .ToDictionary(pod => pod, pod => known.GetValueOrDefault(pod, now));
+        _pendingSince[cluster] = pending;
         if (!assignment.Owns(cluster))
             return;
 
@@ -39,7 +51,7 @@ internal sealed class CertificateWarnings(
                 "CertificateExpires",
                 $"certificate {expiry.Name} expires at {expiry.NotAfter:yyyy-MM-ddTHH:mm:ssZ} and was not renewed"
             );
-        foreach (var pod in overduePods)
+        foreach (var pod in pending.Keys.Where(pod => now - pending[pod] >= OverdueAfter))
             await WarnOnceAsync(
                 "CertificateNotLoaded",
                 $"{pod} has not loaded its new certificate after several minutes; "
@@ -50,7 +62,6 @@ internal sealed class CertificateWarnings(
 
         async Task WarnOnceAsync(string reason, string message)
         {
-            var now = time.GetUtcNow();
             if (_lastWarnedAt.TryGetValue((cluster, message), out var last) && now - last < RepeatInterval)
                 return;
             _lastWarnedAt[(cluster, message)] = now;

@@ -45,7 +45,7 @@ internal sealed class NodeFactsLoop(
         // Update the certificates first. The kubelet refreshes mounted Secrets when the pod changes, so the node starts
         // with a certificate that includes its addresses.
         if (missing.Exists(pod => pod.Advertised is not null))
-            await certificates.ReconcileAsync(kafkaCluster, observed, cancellationToken);
+            await certificates.ReconcileAsync(kafkaCluster, generation: null, observed, served: [], cancellationToken);
         var isWritten = true;
         foreach (var pod in missing)
             isWritten &= await TryWriteAsync(

@@ -188,7 +188,7 @@ internal sealed class SecuredBrokerEnvironment : IAsyncDisposable
             TimeProvider.System,
             NullLogger<CertificateReconciler>.Instance
         );
-        await reconciler.ReconcileAsync(await GetClusterAsync(), observed, default);
+        await reconciler.ReconcileAsync(await GetClusterAsync(), generation: null, observed, served: [], default);
     }
 
     /// <summary>
