@@ -55,25 +55,21 @@ internal static class AclRisks
         return IsAllowedBy(common, [second]) ? common : null;
     }
 
+    /// <summary>Returns whether an ACL that allows the first operation also allows the second one.</summary>
+    public static bool Implies(AclOperation allowed, AclOperation operation) =>
+        allowed switch
+        {
+            _ when allowed == operation => true,
+            AclOperation.All => true,
+            AclOperation.Read or AclOperation.Write or AclOperation.Delete or AclOperation.Alter => operation
+                == AclOperation.Describe,
+            AclOperation.AlterConfigs => operation == AclOperation.DescribeConfigs,
+            _ => false,
+        };
+
     private static bool IsWildcard(AclResource resource) =>
         resource is { PatternType: AclPatternType.Literal, Name: AclBinding.Wildcard };
 
     private static bool Implies(AclBinding wide, AclBinding narrow) =>
-        (wide.Host == AclBinding.Wildcard || wide.Host == narrow.Host)
-        && (
-            wide.Operation == narrow.Operation
-            || (wide.Operation, narrow.Operation)
-                is
-                    (AclOperation.All, _)
-                    or
-                    (
-                        AclOperation.Read
-                            or AclOperation.Write
-                            or AclOperation.Delete
-                            or AclOperation.Alter,
-                        AclOperation.Describe
-                    )
-                    or
-                    (AclOperation.AlterConfigs, AclOperation.DescribeConfigs)
-        );
+        (wide.Host == AclBinding.Wildcard || wide.Host == narrow.Host) && Implies(wide.Operation, narrow.Operation);
 }

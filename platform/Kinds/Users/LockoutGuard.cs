@@ -70,8 +70,8 @@ internal static class LockoutGuard
         NeededOperation(resource) is { } needed
         && !ownAcls.Exists(own =>
             own.Permission == AclPermission.Allow
-            && (own.Operation == needed || own.Operation == AclOperation.All)
-            && Covers(own.Resource, resource)
+            && AclRisks.Implies(own.Operation, needed)
+            && AclRisks.Includes(own.Resource, resource)
         );
 
     /// <returns>Null if GitOpsKafka does not manage resources of this type.</returns>
@@ -82,14 +82,4 @@ internal static class LockoutGuard
             AclResourceType.Topic => AclOperation.AlterConfigs,
             _ => null,
         };
-
-    /// <summary>Returns whether the first pattern matches every name that the second one matches.</summary>
-    private static bool Covers(AclResource own, AclResource other)
-    {
-        if (own.Type != other.Type)
-            return false;
-        if (own.PatternType == AclPatternType.Literal)
-            return own.Name == AclBinding.Wildcard || own == other;
-        return other.Name!.StartsWith(own.Name!, StringComparison.Ordinal);
-    }
 }

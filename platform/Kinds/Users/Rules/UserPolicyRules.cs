@@ -115,29 +115,13 @@ internal static class UserPolicyRules
     {
         // Create on the cluster allows the creation of any topic.
         if (resource.Type == AclResourceType.Cluster && forbidden.Type == AclResourceType.Topic)
-            return Implies(operation, AclOperation.Create)
+            return AclRisks.Implies(operation, AclOperation.Create)
                 && forbidden.Operations?.Contains(AclOperation.Create) != false;
 
         return (forbidden.Type ?? resource.Type) == resource.Type
-            && forbidden.Operations?.Any(other => Implies(operation, other)) != false
+            && forbidden.Operations?.Any(other => AclRisks.Implies(operation, other)) != false
             && (forbidden.Prefix is null || CanMatch(resource, forbidden.Prefix));
     }
-
-    /// <summary>Source: <c>StandardAuthorizerData.findResult</c> in Kafka.</summary>
-    private static bool Implies(AclOperation allowed, AclOperation operation) =>
-        allowed == operation
-        || allowed == AclOperation.All
-        || (allowed, operation)
-            is
-                (AclOperation.AlterConfigs, AclOperation.DescribeConfigs)
-                or
-                (
-                    AclOperation.Read
-                        or AclOperation.Write
-                        or AclOperation.Delete
-                        or AclOperation.Alter,
-                    AclOperation.Describe
-                );
 
     private static bool CanMatch(AclResource resource, string prefix)
     {
