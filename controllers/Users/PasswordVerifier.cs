@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using System.Security.Cryptography;
-using System.Text;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Users;
@@ -286,8 +284,7 @@ internal sealed class PasswordVerifier(
     public static bool IsRotationRequested(KafkaUser user) =>
         user.FindRotationValue() is { } request && request != user.Status?.Rotation;
 
-    private static string HashOf(Password password) =>
-        Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(password.Reveal())));
+    private static string HashOf(Password password) => TextHash.Of(password.Reveal());
 
     /// <returns>The result, or null and the reason why there is none.</returns>
     private async Task<(LoginResult? Result, string Failure)> LogInAsync(
@@ -359,10 +356,8 @@ internal sealed class PasswordVerifier(
     }
 
     private bool MayLoopLogIn(ResourceKey cluster) =>
-        !IsPaused(cluster) && _timeSpent.GetValueOrDefault(cluster) < TimePerPass;
-
-    private bool IsPaused(ResourceKey cluster) =>
-        _pausedUntil.TryGetValue(cluster, out var until) && time.GetUtcNow() < until;
+        time.GetUtcNow() >= _pausedUntil.GetValueOrDefault(cluster)
+        && _timeSpent.GetValueOrDefault(cluster) < TimePerPass;
 
     private sealed record Entry(ResourceKey Cluster, string Hash, LoginResult? Result);
 }

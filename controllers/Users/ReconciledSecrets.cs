@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using System.Security.Cryptography;
-using System.Text;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
@@ -20,17 +18,16 @@ internal sealed class ReconciledSecrets(TimeProvider time)
             ResourceKinds.ParentOf(user),
             user.Uid,
             user.Generation,
-            HashOf(access),
+            access.Fingerprint,
             credential.Names?.ActiveUserName,
             credential.RenewAt,
             time.GetUtcNow()
         );
 
     /// <summary>Returns whether the Secret was generated from the same inputs and needs no renewal.</summary>
-    /// <param name="accessHash">The result of <see cref="HashOf"/>.</param>
-    public bool IsCurrent(KubeObject user, string accessHash) =>
+    public bool IsCurrent(KubeObject user, ClientAccess access) =>
         _entries.TryGetValue(user.Key, out var entry)
-        && (entry.Uid, entry.Generation, entry.AccessHash) == (user.Uid, user.Generation, accessHash)
+        && (entry.Uid, entry.Generation, entry.AccessHash) == (user.Uid, user.Generation, access.Fingerprint)
         // A restore of etcd can revert a rotation without changing the generation.
         && entry.ActiveUserName == CredentialsStatus.Read(user)?.ActiveUserName
         && time.GetUtcNow() < entry.RenewAt;
@@ -57,10 +54,6 @@ internal sealed class ReconciledSecrets(TimeProvider time)
                 _entries.TryRemove(key, out _);
         }
     }
-
-    /// <summary>Returns a hash of the access, whose fingerprint contains several kilobytes of certificates.</summary>
-    public static string HashOf(ClientAccess access) =>
-        Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(access.Fingerprint)));
 
     private sealed record Entry(
         ResourceKey? Cluster,

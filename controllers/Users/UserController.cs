@@ -174,7 +174,7 @@ internal sealed class UserController(
         if (missingInput is not null)
             return missingInput;
         if (credential is { WasSetInKafka: true } && !change.Effects.Any(IsProvisioned))
-            PasswordRewrites.Record(run, user);
+            run.RecordRewrite(user.UserName);
         // The rotator has already written to Kafka, because it must order those writes around the Secret.
         foreach (var effect in rotatesGracefully ? [] : change.Effects)
         {

@@ -30,7 +30,7 @@ internal sealed class UserHistories(
     private readonly CoalescedReads<ResourceKey, List<KafkaOperation>> _lists = new();
 
     public async Task<UserHistory> ReadAsync(KafkaUser user, CancellationToken cancellationToken) =>
-        HistoryOf(await ReadRecordAsync(user, cancellationToken));
+        HistoryOf(await FindRecordAsync(user, user.UserName, cancellationToken));
 
     /// <summary>Returns the history for a provided password that is about to be written.</summary>
     /// <exception cref="KubernetesApiException">The password is revoked.</exception>
@@ -40,13 +40,15 @@ internal sealed class UserHistories(
         CancellationToken cancellationToken
     )
     {
-        var history = await ReadAsync(user, cancellationToken);
+        var record = await FindRecordAsync(user, user.UserName, cancellationToken);
+        var history = HistoryOf(record);
         if (!history.HasPassword(provided))
             return history;
         var secret = user.Spec.Authentication?.Password?.SecretKeyRef.Name;
-        var problem =
-            $"Secret {secret} has a revoked password of user {user.UserName}; store the current password or a new one";
-        throw await RejectAsync(user, problem, cancellationToken);
+        throw Reject(
+            $"Secret {secret} has a revoked password of user {user.UserName}; store the current password or a new one, "
+                + $"or delete {record.Key} to allow all earlier credentials of the user again"
+        );
     }
 
     /// <summary>
@@ -72,18 +74,6 @@ internal sealed class UserHistories(
     public async Task<bool> MayExistAsync(KafkaUser user, string principal, CancellationToken cancellationToken) =>
         caches.Find(ResourceType.KafkaOperations) is not { IsListed: true, IsStale: false } cache
         || cache.Snapshot.ContainsKey((await CreateEmptyAsync(user, principal, cancellationToken)).Key);
-
-    /// <summary>Returns the exception for a credential that the history lists.</summary>
-    /// <param name="problem">What is revoked, and the remedy.</param>
-    public async Task<KubernetesApiException> RejectAsync(
-        KafkaUser user,
-        string problem,
-        CancellationToken cancellationToken
-    ) =>
-        Reject(
-            $"{problem}, or delete {(await ReadRecordAsync(user, cancellationToken)).Key} to allow all earlier "
-                + "credentials of the user again"
-        );
 
     public static KubernetesApiException Reject(string message) =>
         new(HttpStatusCode.Forbidden, CredentialRevoked, message);
@@ -175,9 +165,6 @@ internal sealed class UserHistories(
             ];
         }
     }
-
-    private Task<KafkaOperation> ReadRecordAsync(KafkaUser user, CancellationToken cancellationToken) =>
-        FindRecordAsync(user, user.UserName, cancellationToken);
 
     /// <returns>The stored record, or a new one.</returns>
     private async Task<KafkaOperation> FindRecordAsync(

@@ -17,4 +17,11 @@ internal sealed class UserRun(RunContext context, DesiredResource desired) : Cha
     public string? PasswordProblem { get; set; }
 
     public bool HasChosen(Password password) => NewPassword?.Reveal() == password.Reveal();
+
+    /// <summary>
+    /// Adds to the outcome that an existing password was set in Kafka again. A plan can lack that write, because the
+    /// planner does not read Secrets.
+    /// </summary>
+    public void RecordRewrite(string userName) =>
+        RecordOnce($"set the password of user {userName} to the one in its Secret");
 }

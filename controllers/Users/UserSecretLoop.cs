@@ -93,11 +93,10 @@ internal sealed class UserSecretLoop(
         }
 
         _missingInputs.Clear(ResourceKinds.ObjectOf(cluster));
-        var accessHash = ReconciledSecrets.HashOf(access);
         var clusters = users.Exists(user => user.Status.HasCertificate) ? names.ListCachedClusters() : [];
         var unknown = new UnknownCertificates();
         var byDue = users.ToLookup(user =>
-            !reconciled.IsCurrent(user, accessHash)
+            !reconciled.IsCurrent(user, access)
             || HasGracePeriodEnded(user)
             || verifier.IsDue(user.Key)
             || PrivilegedNameGuard.NeedsCheck(user, clusters)

@@ -31,17 +31,12 @@ internal sealed class BrokerPropagation(IKafkaAdminProvider kafka, TimeProvider 
     /// <summary>Waits until no broker reports a password for the user's name.</summary>
     /// <returns>Null if that is the case; otherwise the reason to wait.</returns>
     public Task<StepResult.Requeue?> WaitUntilNoPasswordAsync(KafkaUser user, CancellationToken cancellationToken) =>
-        WaitAsync(user.ClusterKey, user.UserName, view => !view.HasPassword, cancellationToken);
+        WaitAsync(user, view => !view.HasPassword, cancellationToken);
 
     /// <summary>Waits until every broker has the declared ACLs of the user.</summary>
     /// <returns>Null if that is the case; otherwise the reason to wait.</returns>
     public Task<StepResult.Requeue?> WaitForAclsAsync(KafkaUser user, CancellationToken cancellationToken) =>
-        WaitAsync(
-            user.ClusterKey,
-            user.UserName,
-            view => view.Acls.IsSupersetOf(AclBinding.Of(user)),
-            cancellationToken
-        );
+        WaitAsync(user, view => view.Acls.IsSupersetOf(AclBinding.Of(user)), cancellationToken);
 
     /// <summary>
     /// Waits until no broker reports a password with another revision. Once the status has the revision, such a broker
@@ -54,8 +49,7 @@ internal sealed class BrokerPropagation(IKafkaAdminProvider kafka, TimeProvider 
         CancellationToken cancellationToken
     ) =>
         WaitAsync(
-            user.ClusterKey,
-            user.UserName,
+            user,
             view => view.Iterations is null || PasswordRevisions.FromIterations(view.Iterations) == revision,
             cancellationToken
         );
@@ -76,8 +70,7 @@ internal sealed class BrokerPropagation(IKafkaAdminProvider kafka, TimeProvider 
     {
         var needsPassword = user.Spec.Authentication!.Type != ListenerAuthenticationType.Mtls;
         var wait = await WaitAsync(
-            user.ClusterKey,
-            user.UserName,
+            user,
             view => view.HasPassword == needsPassword && view.Acls.SetEquals(AclBinding.Of(user)),
             cancellationToken
         );
@@ -87,22 +80,21 @@ internal sealed class BrokerPropagation(IKafkaAdminProvider kafka, TimeProvider 
     }
 
     private async Task<StepResult.Requeue?> WaitAsync(
-        ResourceKey cluster,
-        string name,
+        KafkaUser user,
         Func<BrokerUserView, bool> condition,
         CancellationToken cancellationToken
     )
     {
         for (var poll = 1; ; poll++)
         {
-            var views = await kafka.For(cluster).DescribeUserPerBrokerAsync(name, cancellationToken);
+            var views = await kafka.For(user.ClusterKey).DescribeUserPerBrokerAsync(user.UserName, cancellationToken);
             var behind = views.Where(view => !condition(view.Value)).Select(view => view.Key).ToList();
             if (!views.IsEmpty && behind.Count == 0)
                 return null;
             if (poll == MaxPolls)
                 return new StepResult.Requeue(
                     "CredentialNotPropagated",
-                    $"the change waits until all brokers have applied the changes of user {name}; "
+                    $"the change waits until all brokers have applied the changes of user {user.UserName}; "
                         + (
                             views.IsEmpty
                                 ? "no broker is live"

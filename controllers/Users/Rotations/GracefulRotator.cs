@@ -253,7 +253,7 @@ internal sealed class GracefulRotator(
         if (isFirst && !startsInKafka)
             await SetAsync();
         if (!isFirst && check.MaySet && await SetAsync())
-            PasswordRewrites.Record(run, current);
+            run.RecordRewrite(current.UserName);
         return null;
 
         Task<bool> SetAsync() =>

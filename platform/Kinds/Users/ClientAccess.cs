@@ -22,10 +22,12 @@ namespace GitOpsKafka.Platform.Kinds.Users;
 public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, string Trust, KubeObject? ClientsCaSecret)
 {
     /// <summary>
-    /// A value that changes when the user Secrets that were generated from this instance become outdated.
+    /// A hash that changes when the user Secrets that were generated from this instance become outdated.
     /// </summary>
     public string Fingerprint { get; } =
-        $"{string.Join(' ', Listeners)} {Trust} {SecretText.Read(ClientsCaSecret, CertificateSecrets.CertificateFile)}";
+        TextHash.Of(
+            $"{string.Join(' ', Listeners)} {Trust} {SecretText.Read(ClientsCaSecret, CertificateSecrets.CertificateFile)}"
+        );
 
     /// <summary>The listeners on which the worker checks passwords.</summary>
     public ImmutableArray<ResolvedConnection> PasswordListeners { get; init; } = [];

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Resources;
@@ -106,11 +104,8 @@ public static partial class RotationNames
     /// <summary>Removes all suffixes, so that any two names that could collide have the same result.</summary>
     internal static string StemOf(string name) => Suffixes().Replace(name, "");
 
-    private static string WithSuffix(KafkaUser user, string seed)
-    {
-        var hash = SHA256.HashData(Encoding.UTF8.GetBytes(seed));
-        return $"{user.UserName}_{Convert.ToHexStringLower(hash)[..(CertificateSuffixLength - 1)]}";
-    }
+    private static string WithSuffix(KafkaUser user, string seed) =>
+        $"{user.UserName}_{TextHash.Of(seed)[..(CertificateSuffixLength - 1)]}";
 
     private static string WithoutSuffix(string name) => Suffix().Replace(name, "");
 
