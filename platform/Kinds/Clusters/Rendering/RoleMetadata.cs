@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -12,7 +13,7 @@ internal static class RoleMetadata
     public static V1ObjectMeta OfStatefulSet(NodeRoleView role)
     {
         var metadata = Of(role, ResourceType.StatefulSets, role.Name);
-        Annotate(metadata, DetachedPods.Annotation, NumberList.Format(DetachedPods.OrdinalsOf(role)));
+        Annotate(metadata, MetadataKeys.DetachedPods, NumberList.Format(DetachedPods.OrdinalsOf(role)));
         Annotate(metadata, RemovedVolumes.Annotation, (role.RemovedVolumes with { Released = [] }).Serialize());
         return metadata;
     }

@@ -14,9 +14,6 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Topology;
 /// </summary>
 public static class DetachedPods
 {
-    /// <inheritdoc cref="MetadataKeys.DetachedPods"/>
-    public const string Annotation = MetadataKeys.DetachedPods;
-
     /// <summary>Returns the ordinals of all pods that must exist for a StatefulSet.</summary>
     public static ImmutableSortedSet<int> MembersOf(KubeObject statefulSet) =>
         OrdinalsOf(statefulSet).Union(Enumerable.Range(0, ReplicasOf(statefulSet)));
@@ -45,7 +42,7 @@ public static class DetachedPods
     internal static IEnumerable<int> OrdinalsOf(NodeRoleView role) => role.Ordinals.Skip(CountAttached(role));
 
     internal static ImmutableSortedSet<int> OrdinalsOf(KubeObject statefulSet) =>
-        NumberList.Parse(statefulSet.Annotation(Annotation));
+        NumberList.Parse(statefulSet.Annotation(MetadataKeys.DetachedPods));
 
     internal static int ReplicasOf(KubeObject statefulSet) => statefulSet.At("spec", "replicas")?.GetInt32() ?? 0;
 
@@ -95,11 +92,7 @@ public static class DetachedPods
         new(ResourceType.Pods, statefulSet.Key.Namespace, $"{statefulSet.Key.Name}-{ordinal}");
 
     public static string? ControllerOf(KubeObject pod) =>
-        pod.At("metadata", "ownerReferences")
-            .Items()
-            .Where(owner => owner.At("controller")?.GetBoolean() == true)
-            .Select(owner => owner.Text("uid"))
-            .FirstOrDefault();
+        OwnerReference.AllOf(pod).FirstOrDefault(owner => owner.IsController)?.Uid;
 
     private static string ClusterUidOf(KubeObject statefulSet) =>
         (string)ClusterReference(statefulSet, isController: false)["uid"]!;
