@@ -31,9 +31,9 @@ public sealed partial class MetadataTests
         .. Keys("approved-by canceled-by"),
         // They must survive a restore of a cluster without its status, because they say what to finish or to remove.
         .. Keys("quotas scaling security"),
-        // They change in the same write as the credential, the CA or the owner of a Secret.
-        .. Keys("ca-generation ca-rotated-for ca-trusted-since"),
-        .. Keys("password-revision previous-user-name retained-for rotated-at"),
+        // They change in the same write as the credential or the CA in a Secret.
+        .. Keys("ca-rotated-for ca-trusted-since"),
+        .. Keys("password-revision previous-user-name rotated-at"),
         // The pod reads them.
         .. Keys("advertised rack"),
         // They say what one pod runs with, and end with that pod.
@@ -41,9 +41,9 @@ public sealed partial class MetadataTests
         // Only the worker may read Nodes. Without it, a certificate would lose the address that its broker advertises.
         .. Keys("host-addresses"),
         // They stay with a volume, which can outlast its cluster and the records of its operations.
-        .. Keys("cluster-id former-reclaim-policy grown-offline retained-config"),
+        .. Keys("cluster-id retained-config"),
         // They change in the same write as a generated object, and keep what the spec no longer has or never had.
-        .. Keys("admission-mutations detached-pods migration pool-spec removed-volumes retiring-volumes"),
+        .. Keys("admission-mutations detached-pods migration pool-spec removed-volumes"),
         // It passes a push between processes, on a Lease, which has no status.
         "hooks.gitopskafka.io/push",
     ];

@@ -112,21 +112,11 @@ internal static class AnnotationsPage
         ["gitopskafka.io/advertised", "Kafka pod", "The advertised addresses of the external listeners."],
         ["gitopskafka.io/applied-spec", "Resource that is not managed by Git", "The last applied spec, as JSON."],
         [
-            "gitopskafka.io/ca-generation",
-            "Secret with a CA key",
-            "The number of CAs of this kind that the cluster has had.",
-        ],
-        [
             "gitopskafka.io/unused",
             "PVC",
             "You set it to `true` on a new PVC that [could never be "
                 + "mounted](../guides/storage.md#replace-add-or-remove-a-volume). A commit that uses the volume's ID "
                 + "again is blocked until you remove the annotation.",
-        ],
-        [
-            "gitopskafka.io/grown-offline",
-            "PVC",
-            "The PVC last grew while its log directory was offline. It does not grow again for that reason.",
         ],
         [
             "gitopskafka.io/detached-pods",
@@ -146,25 +136,14 @@ internal static class AnnotationsPage
         ],
         [
             "gitopskafka.io/removed-volumes",
-            "ConfigMap of a role",
+            "ConfigMap and StatefulSet of a role",
             "The [removed volumes](../guides/storage.md#replace-add-or-remove-a-volume) that are being "
                 + "emptied, and those that no node uses any longer.",
         ],
-        ["gitopskafka.io/retiring-volumes", "StatefulSet", "The IDs of the volumes that are being emptied."],
         [
             "gitopskafka.io/retained-config",
             "PersistentVolumeClaim",
             "The number of brokers, and a hash of the configuration, with which a deleted cluster may return without an approval.",
-        ],
-        [
-            "gitopskafka.io/former-reclaim-policy",
-            "PersistentVolume",
-            "The policy that the volume gets again if its cluster stops retaining it.",
-        ],
-        [
-            "gitopskafka.io/retained-for",
-            "Secret of a KafkaUser",
-            "The KafkaUser that was removed with its cluster, and that gets this credential again if it returns.",
         ],
         ["gitopskafka.io/rotated-at", "Secret of a KafkaUser", "The start of that grace period."],
         ["gitopskafka.io/password-revision", "Secret of a KafkaUser", "The revision of its newest password."],
@@ -309,7 +288,10 @@ internal static class AnnotationsPage
 
     private static readonly string[][] FieldManagers =
     [
-        ["gitopskafka", "Resources from Git, generated objects and Leases."],
+        [
+            "gitopskafka",
+            "Resources from Git, generated objects, Leases, and the reclaim policy that a cluster gives its PersistentVolumes.",
+        ],
         ["gitopskafka-acceptance", "The field `status.accepted`, when no other part of the status changes."],
         ["gitopskafka-blocks", "The condition `Blocked` and the fields `status.removal` and `status.approval`."],
         ["gitopskafka-cli", "The annotations that a command sets, such as an approval or a suspension."],
@@ -321,7 +303,7 @@ internal static class AnnotationsPage
         [
             "gitopskafka-worker",
             "Single fields that the worker or the webhook sets on an existing object, such as an annotation, the "
-                + "reclaim policy of a PersistentVolume or the limit of a PodDisruptionBudget.",
+                + "reclaim policy of a replaced PersistentVolume or the limit of a PodDisruptionBudget.",
         ],
     ];
 

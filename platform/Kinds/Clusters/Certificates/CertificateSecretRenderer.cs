@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using System.Text;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -22,11 +21,16 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
     public SecretWrite Render(CertificateStep step, CertificateState state, DateTimeOffset now) =>
         step switch
         {
-            CertificateStep.MakeAuthority make => RenderNewKeySecret(
+            CertificateStep.MakeAuthority make => RenderKeySecret(
                 make.Kind,
-                CaFiles(make.UserProvided ?? CreateCa(make.Kind, 1, state.Of(make.Kind), now))
+                state.Of(make.Kind),
+                CaFiles(make.UserProvided ?? CreateCa(make.Kind, state.Of(make.Kind), now))
             ),
-            CertificateStep.NoteLostKey note => RenderNewKeySecret(note.Kind, CaFiles(note.Certificate.Pem, key: null)),
+            CertificateStep.NoteLostKey note => RenderKeySecret(
+                note.Kind,
+                state.Of(note.Kind),
+                CaFiles(note.Certificate.Pem, key: null)
+            ),
             CertificateStep.PrepareAuthority prepare => RenderPreparedCa(prepare, state.Of(prepare.Kind), now),
             CertificateStep.PromoteAuthority promote => RenderPromotedCa(promote.Kind, state.Of(promote.Kind), now),
             CertificateStep.PublishTrust publish => RenderTrustSecret(publish, state.Of(publish.Kind), now),
@@ -36,51 +40,23 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
             _ => throw new System.Diagnostics.UnreachableException(),
         };
 
-    private SecretWrite RenderNewKeySecret(CaKind kind, Dictionary<string, string> files) =>
-        RenderKeySecret(kind, "", files, next: null, crossSigned: null, generation: 1, handled: null);
-
     private SecretWrite RenderPreparedCa(CertificateStep.PrepareAuthority step, LiveCa live, DateTimeOffset now)
     {
-        var next = step.UserProvided ?? CreateCa(step.Kind, live.Generation + 1, live, now);
-        var handled = CertificateAnnotations.AddHandled(live.HandledRequests, step.Request);
+        var next = step.UserProvided ?? CreateCa(step.Kind, live, now);
         // If no certificate of an unusable CA is in use, for example because the CA has expired, a phased rotation
         // would protect nothing.
-        return live.UsableCa is null && live.OrphanedCertificates.IsEmpty
-            ? RenderKeySecret(
-                step.Kind,
-                live.KeyVersion,
-                CaFiles(next),
-                next: null,
-                crossSigned: null,
-                live.Generation + 1,
-                handled
-            )
-            : RenderKeySecret(
-                step.Kind,
-                live.KeyVersion,
-                CaFiles(live),
-                next,
-                live.CrossSigned,
-                live.Generation,
-                handled
-            );
+        if (live.UsableCa is null && live.OrphanedCertificates.IsEmpty)
+            return RenderKeySecret(step.Kind, live, CaFiles(next), request: step.Request);
+
+        // The files of the current CA stay unchanged, even if the CA is unusable, because a user may still fix it.
+        var files = CaFiles(live.CertificateText, live.Key);
+        files[CertificateSecrets.NextCertificateFile] = next.CertificatesPem;
+        files[CertificateSecrets.NextKeyFile] = next.Key.Reveal();
+        return RenderKeySecret(step.Kind, live, files, live.CrossSigned, step.Request);
     }
 
     private SecretWrite RenderPromotedCa(CaKind kind, LiveCa live, DateTimeOffset now) =>
-        RenderKeySecret(
-            kind,
-            live.KeyVersion,
-            CaFiles(live.Next!),
-            next: null,
-            live.UsableCa?.CrossSign(live.Next!, now),
-            live.Generation + 1,
-            live.HandledRequests
-        );
-
-    /// <summary>
-    /// Returns the files of the current CA unchanged, even if the CA is unusable, because a user may still fix it.
-    /// </summary>
-    private static Dictionary<string, string> CaFiles(LiveCa live) => CaFiles(live.CertificateText, live.Key);
+        RenderKeySecret(kind, live, CaFiles(live.Next!), live.UsableCa?.CrossSign(live.Next!, now));
 
     private static Dictionary<string, string> CaFiles(CertificateAuthority ca) => CaFiles(ca.CertificatesPem, ca.Key);
 
@@ -95,32 +71,24 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
         return files;
     }
 
+    /// <param name="request">The rotation request that the write handles, if any.</param>
     private SecretWrite RenderKeySecret(
         CaKind kind,
-        string version,
+        LiveCa live,
         Dictionary<string, string> files,
-        CertificateAuthority? next,
-        Certificate? crossSigned,
-        int generation,
-        string? handled
+        Certificate? crossSigned = null,
+        string? request = null
     )
     {
-        if (next is not null)
-            (files[CertificateSecrets.NextCertificateFile], files[CertificateSecrets.NextKeyFile]) = (
-                next.CertificatesPem,
-                next.Key.Reveal()
-            );
         if (crossSigned is not null)
             files[CertificateSecrets.CrossSignedFile] = crossSigned.Pem;
-        var annotations = new Dictionary<string, string>(StringComparer.Ordinal)
-        {
-            [CertificateAnnotations.Generation] = generation.ToString(CultureInfo.InvariantCulture),
-        };
-        if (handled is not null)
-            annotations[CertificateAnnotations.HandledRequests] = handled;
+        var annotations = CertificateAnnotations.AddHandled(live.HandledRequests, request) is { } handled
+            ? new Dictionary<string, string> { [CertificateAnnotations.HandledRequests] = handled }
+            : null;
+        var name = CertificateSecrets.KeySecretName(desired.Cluster, kind);
         return new SecretWrite(
-            BuildSecret(CertificateSecrets.KeySecretName(desired.Cluster, kind), null, version, annotations, files),
-            IsNew: version.Length == 0
+            BuildSecret(name, null, live.KeyVersion, annotations, files),
+            IsNew: live.KeyVersion.Length == 0
         );
     }
 
@@ -231,15 +199,17 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
 
     /// <summary>
     /// Generates a CA. A number in the name distinguishes the CAs of one cluster, because a cross-signed certificate
-    /// between two CAs with the same name would be mistaken for a root. The number is the generation, or higher if the
-    /// generation was lost with the key.
+    /// between two CAs with the same name would be mistaken for a root. It exceeds the number of each CA that is still
+    /// known. A CA without a number counts as the first one.
     /// </summary>
-    private CertificateAuthority CreateCa(CaKind kind, int generation, LiveCa live, DateTimeOffset now)
+    private CertificateAuthority CreateCa(CaKind kind, LiveCa live, DateTimeOffset now)
     {
+        var newest = live.Current is null ? 0 : NumberOf(live.Certificate);
+        var generation = live.LastTrust.Select(NumberOf).Append(newest).Max() + 1;
         var name = CertificateSecrets.CaName(desired.Cluster, kind, generation);
-        return live.LastTrust.Any(ca => ca.Subject == DistinguishedNames.FromCommonName(name).Name)
-            ? CreateCa(kind, generation + 1, live, now)
-            : CertificateAuthority.Create(name, desired.Times.CaLifetime, now);
+        return CertificateAuthority.Create(name, desired.Times.CaLifetime, now);
+
+        int NumberOf(Certificate? ca) => CertificateSecrets.GenerationOf(desired.Cluster, kind, ca) ?? 1;
     }
 
     private string? RoleOf(string statefulSet) =>

@@ -41,8 +41,6 @@ public sealed record LiveCa
     /// <summary>When a CA was last added to <see cref="Trust"/>.</summary>
     public DateTimeOffset TrustedSince { get; private init; }
 
-    public int Generation { get; private init; }
-
     public string? HandledRequests { get; private init; }
 
     public bool HasHandled(string request) => CertificateAnnotations.IsHandled(HandledRequests, request);
@@ -54,6 +52,8 @@ public sealed record LiveCa
     public string TrustVersion { get; private init; } = "";
 
     public CertificateAuthority? UsableCa => (Current as CaReadResult.Usable)?.Ca;
+
+    internal CertificateAuthority? ProvidedCa => (UserProvided as CaReadResult.Usable)?.Ca;
 
     /// <summary>
     /// The certificate of the current CA, even if the CA is unusable. Null if no certificate can be read.
@@ -92,22 +92,17 @@ public sealed record LiveCa
                 Read(keySecret, CertificateSecrets.NextCertificateFile, CertificateSecrets.NextKeyFile, now)
                 as CaReadResult.Usable
             )?.Ca,
-            CrossSigned = Certificate
-                .ReadAllOrEmpty(SecretText.Read(keySecret, CertificateSecrets.CrossSignedFile))
-                .FirstOrDefault(),
+            CrossSigned = SecretText.ReadCertificates(keySecret, CertificateSecrets.CrossSignedFile).FirstOrDefault(),
             UserProvided = ReadUserProvided(provided, now),
             Trust = trustSecret is null
                 ? null
-                : Certificate.ReadAllOrEmpty(SecretText.Read(trustSecret, CertificateSecrets.CertificateFile)),
+                : SecretText.ReadCertificates(trustSecret, CertificateSecrets.CertificateFile),
             IsTrustModifiedExternally =
                 trustSecret is not null
                 && !FieldOwners
                     .Of(trustSecret, [new FieldDelta($"data[{CertificateSecrets.CertificateFile}]", null, null)])
                     .IsEmpty,
             TrustedSince = CertificateAnnotations.ReadTrustedSince(trustSecret),
-            Generation = int.TryParse(keySecret?.Annotation(CertificateAnnotations.Generation), out var generation)
-                ? generation
-                : 1,
             HandledRequests = keySecret?.Annotation(CertificateAnnotations.HandledRequests),
             KeyVersion = keySecret?.ResourceVersion ?? "",
             TrustVersion = trustSecret?.ResourceVersion ?? "",
@@ -126,8 +121,8 @@ public sealed record LiveCa
             return Read(secret, CertificateSecrets.CertificateFile, CertificateSecrets.KeyFile, now);
         var text = SecretText.Read(secret, TlsCertificate);
         var chain = Certificate.ReadAllOrEmpty(text);
-        var roots = Certificate
-            .ReadAllOrEmpty(SecretText.Read(secret, CertificateSecrets.CertificateFile))
+        var roots = SecretText
+            .ReadCertificates(secret, CertificateSecrets.CertificateFile)
             .Where(root =>
                 !chain.Contains(root) && chain.Any(issued => !issued.IsSelfIssued && issued.Issuer == root.Subject)
             );
