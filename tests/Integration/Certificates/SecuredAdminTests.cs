@@ -242,15 +242,11 @@ public sealed class SecuredAdminTests(ITestOutputHelper output)
     {
         var broker = new BrokerView(environment.BrokerId, host, environment.Replication.Number, null);
         var security = new KafkaEndpoint("", credentials).CreateSecurity(TimeProvider.System);
-        var settings = new KafkaBrokerSettings(new BrokerCalls(security, TimeSpan.FromSeconds(5)));
-        return Assert.ThrowsAsync<ServerApiException>(() =>
-            settings.AlterAsync(
-                [broker],
-                null,
-                new Dictionary<string, string?> { ["message.max.bytes"] = "1" },
-                default
-            )
+        var calls = new BrokerCalls(security, TimeSpan.FromSeconds(5));
+        var request = AlterConfigsMessage.ForAllBrokers(
+            new Dictionary<string, string?> { ["message.max.bytes"] = "1" }
         );
+        return Assert.ThrowsAsync<ServerApiException>(() => calls.RequestAnyAsync([broker], request, default));
     }
 
     private static KafkaAdmin Connect(string bootstrap, KafkaCredentials? credentials, TimeSpan timeout) =>

@@ -4,26 +4,26 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.ZooKeeper;
-using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Adapters.Kafka.Admin;
 
-/// <summary>
-/// Reads and resets the state of a migration in ZooKeeper. Thread-safe. Source: ZkData.scala in Apache Kafka 3.9.
-/// </summary>
-/// <param name="timeout">The timeout for one server.</param>
-internal sealed class ZooKeeperMetadata(TimeSpan timeout, IPortForwarder? forwarder)
+// Reads and resets the state of a migration in ZooKeeper. Source: ZkData.scala in Apache Kafka 3.9.
+public sealed partial class KafkaAdmin
 {
-    public Task<ZooKeeperView> DescribeAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
-        RunAsync(address, (session, token) => ReadAsync(session, address.Chroot, token), cancellationToken);
+    public Task<ZooKeeperView> DescribeZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
+        UseZooKeeperAsync(
+            address,
+            (session, token) => ReadMigrationAsync(session, address.Chroot, token),
+            cancellationToken
+        );
 
-    public Task ReleaseAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
-        RunAsync(
+    public Task ReleaseZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
+        UseZooKeeperAsync(
             address,
             async (session, token) =>
             {
-                var view = await ReadAsync(session, address.Chroot, token);
+                var view = await ReadMigrationAsync(session, address.Chroot, token);
                 if (view.HasKRaftController)
                     await HandOverAsync(session, address.Chroot, token);
                 await session.DeleteAsync($"{address.Chroot}/migration", token);
@@ -59,7 +59,7 @@ internal sealed class ZooKeeperMetadata(TimeSpan timeout, IPortForwarder? forwar
     /// <returns>-1 unless a KRaft controller has written the node.</returns>
     private static int KRaftEpochOf(JsonNode? controller) => controller?["kraftControllerEpoch"]?.GetValue<int>() ?? -1;
 
-    private static async Task<ZooKeeperView> ReadAsync(
+    private static async Task<ZooKeeperView> ReadMigrationAsync(
         ZooKeeperSession session,
         string chroot,
         CancellationToken cancellationToken
@@ -86,7 +86,7 @@ internal sealed class ZooKeeperMetadata(TimeSpan timeout, IPortForwarder? forwar
     }
 
     /// <summary>Tries the servers in order. A server that is not part of the quorum closes the connection.</summary>
-    private async Task<ZooKeeperView> RunAsync(
+    private async Task<ZooKeeperView> UseZooKeeperAsync(
         ZooKeeperAddress address,
         Func<ZooKeeperSession, CancellationToken, Task<ZooKeeperView>> run,
         CancellationToken cancellationToken
@@ -96,10 +96,10 @@ internal sealed class ZooKeeperMetadata(TimeSpan timeout, IPortForwarder? forwar
         foreach (var server in address.Servers)
         {
             using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-            deadline.CancelAfter(timeout);
+            deadline.CancelAfter(_shortTimeout);
             try
             {
-                using var session = await ZooKeeperSession.OpenAsync(server, forwarder, deadline.Token);
+                using var session = await ZooKeeperSession.OpenAsync(server, _forwarder, deadline.Token);
                 var view = await run(session, deadline.Token);
                 await session.CloseAsync(deadline.Token);
                 return view;
@@ -111,7 +111,7 @@ internal sealed class ZooKeeperMetadata(TimeSpan timeout, IPortForwarder? forwar
             {
                 var reason =
                     exception is OperationCanceledException
-                        ? $"no response within {timeout.TotalSeconds:0} s"
+                        ? $"no response within {_shortTimeout.TotalSeconds:0} s"
                         : exception.Message;
                 failure = new ServerApiException(
                     isRejection: false,

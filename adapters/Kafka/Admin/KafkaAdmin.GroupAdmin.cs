@@ -4,25 +4,21 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka.Admin;
 
-/// <summary>
-/// Implements <see cref="IKafkaGroupAdmin"/> with requests to any broker or to the coordinator. Thread-safe.
-/// </summary>
-internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
+// Changes single groups with requests to any broker or to the coordinator.
+public sealed partial class KafkaAdmin
 {
-    private const string OffsetsTopic = "__consumer_offsets";
     private const ErrorCode StaleMemberEpoch = (ErrorCode)113;
 
-    public async Task<ImmutableSortedDictionary<string, string>> DescribeConfigAsync(
+    public async Task<ImmutableSortedDictionary<string, string>> DescribeGroupConfigAsync(
         string group,
         CancellationToken cancellationToken
     )
     {
         var request = ConfigsMessage.ForGroupOverrides([group]);
-        if (await RequestAnyAsync(request, cancellationToken) is not [var response])
+        if (await RequestLiveBrokerAsync(request, cancellationToken) is not [var response])
             throw new ServerApiException(
                 isRejection: false,
                 $"{request.Operation}: the broker's response is malformed"
@@ -33,31 +29,32 @@ internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
                 isRejection: true,
                 $"the brokers cannot configure group {group}, which needs Kafka 4.0 or later; remove spec.config"
             );
-        ThrowIfError($"describe the configuration of group {group}", response.Error);
+        ThrowIfGroupError($"describe the configuration of group {group}", response.Error);
         return response
             .Settings.Where(setting => setting.Value is not null)
             .ToImmutableSortedDictionary(setting => setting.Name, setting => setting.Value!, StringComparer.Ordinal);
     }
 
-    public async Task AlterConfigAsync(
+    public Task AlterGroupConfigAsync(
         string group,
         IReadOnlyDictionary<string, string?> changes,
-        bool validateOnly,
         CancellationToken cancellationToken
-    )
-    {
-        var request = AlterConfigsMessage.ForGroup(group, changes, validateOnly);
-        ThrowIfError(request.Operation, await RequestAnyAsync(request, cancellationToken));
-    }
+    ) => SendGroupConfigAsync(group, changes, validateOnly: false, cancellationToken);
 
-    public async Task<GroupPosition> DescribePositionAsync(
+    public Task ValidateGroupConfigAsync(
+        string group,
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    ) => SendGroupConfigAsync(group, changes, validateOnly: true, cancellationToken);
+
+    public async Task<GroupPosition> DescribeGroupPositionAsync(
         string group,
         bool isShareGroup,
         CancellationToken cancellationToken
     )
     {
         // FindCoordinator would create the offsets topic, and a preview must write nothing.
-        var view = await metadata.ReadAsync([OffsetsTopic], cancellationToken);
+        var view = await _metadata.ReadAsync([OffsetsTopic], cancellationToken);
         if (
             view.Topics.Any(topic => KafkaErrors.IsNoSuchTopic(topic.Error))
             && !await HasGroupsAsync(view, cancellationToken)
@@ -65,7 +62,7 @@ internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
             return new GroupPosition(HasMembers: false, new Dictionary<PartitionId, StoredOffset>());
 
         var coordinator = await FindCoordinatorAsync(group, cancellationToken);
-        var listed = (await calls.RequestAsync(coordinator, GroupMessages.ListGroups, cancellationToken)).Find(
+        var listed = (await _shortCalls.RequestAsync(coordinator, GroupMessages.ListGroups, cancellationToken)).Find(
             candidate => candidate.Id == group
         );
         if (listed is not null && listed.IsShareGroup != isShareGroup)
@@ -78,7 +75,7 @@ internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
             };
 
         var request = isShareGroup ? ShareOffsetsMessage.Create([group]) : GroupMessages.FetchOffsets([group]);
-        var offsets = ValueOf(await calls.RequestAsync(coordinator, request, cancellationToken), group);
+        var offsets = ResultOfGroup(await _shortCalls.RequestAsync(coordinator, request, cancellationToken), group);
         return new GroupPosition(
             listed is { State: not ("Empty" or "Dead") },
             offsets
@@ -87,7 +84,7 @@ internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
         );
     }
 
-    public async Task<bool> TrySetOffsetsAsync(
+    public async Task<bool> TrySetGroupOffsetsAsync(
         string group,
         bool isShareGroup,
         IReadOnlyDictionary<PartitionId, StoredOffset> offsets,
@@ -101,7 +98,7 @@ internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
         var request = isShareGroup
             ? AlterShareOffsetsMessage.Create(group, committed)
             : OffsetCommitMessage.Create(group, committed);
-        var error = await calls.RequestAsync(
+        var error = await _shortCalls.RequestAsync(
             await FindCoordinatorAsync(group, cancellationToken),
             request,
             cancellationToken
@@ -116,7 +113,7 @@ internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
         )
             return false;
 
-        ThrowIfError(request.Operation, new Error(error));
+        ThrowIfGroupError(request.Operation, new Error(error));
         return true;
     }
 
@@ -128,39 +125,47 @@ internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
     {
         var listings = await Task.WhenAll(
             view.Cluster.Brokers.Select(broker =>
-                calls.RequestAsync(broker, GroupMessages.ListGroups, cancellationToken)
+                _shortCalls.RequestAsync(broker, GroupMessages.ListGroups, cancellationToken)
             )
         );
         return listings.Any(groups => groups.Count > 0);
     }
 
-    private async Task<BrokerView> FindCoordinatorAsync(string group, CancellationToken cancellationToken) =>
-        ValueOf(await RequestAnyAsync(GroupMessages.FindCoordinators([group]), cancellationToken), group);
-
-    private async Task<T> RequestAnyAsync<T>(BrokerRequest<T> request, CancellationToken cancellationToken)
+    private async Task SendGroupConfigAsync(
+        string group,
+        IReadOnlyDictionary<string, string?> changes,
+        bool validateOnly,
+        CancellationToken cancellationToken
+    )
     {
-        var view = await metadata.ReadAsync([], cancellationToken);
-        return await calls.RequestAnyAsync(view.Cluster.Brokers, request, cancellationToken);
+        var request = AlterConfigsMessage.ForGroup(group, changes, validateOnly);
+        ThrowIfGroupError(request.Operation, await RequestLiveBrokerAsync(request, cancellationToken));
     }
 
-    private static T ValueOf<T>(Dictionary<string, CallResult<T>> response, string group)
+    private async Task<BrokerView> FindCoordinatorAsync(string group, CancellationToken cancellationToken) =>
+        ResultOfGroup(await RequestLiveBrokerAsync(GroupMessages.FindCoordinators([group]), cancellationToken), group);
+
+    private async Task<T> RequestLiveBrokerAsync<T>(BrokerRequest<T> request, CancellationToken cancellationToken) =>
+        await _shortCalls.RequestAnyAsync(await ListBrokersAsync(cancellationToken), request, cancellationToken);
+
+    private static T ResultOfGroup<T>(Dictionary<string, CallResult<T>> response, string group)
     {
         var result = CallResult.OfItem(
             group,
             new CallResult<Dictionary<string, CallResult<T>>>(response),
             "query group"
         );
-        return result.Failure is { } failure ? throw Classify(failure) : result.GetOrThrow();
+        return result.Failure is { } failure ? throw ClassifyForGroup(failure) : result.GetOrThrow();
     }
 
-    private static void ThrowIfError(string operation, Error error)
+    private static void ThrowIfGroupError(string operation, Error error)
     {
         if (error.IsError)
-            throw Classify(KafkaErrors.ToException(operation, error));
+            throw ClassifyForGroup(KafkaErrors.ToException(operation, error));
     }
 
     /// <summary>These errors are permanent for a request that names one group.</summary>
-    private static ServerApiException Classify(ServerApiException failure) =>
+    private static ServerApiException ClassifyForGroup(ServerApiException failure) =>
         (ErrorCode?)failure.Code
             is ErrorCode.GroupAuthorizationFailed
                 or ErrorCode.InvalidGroupId

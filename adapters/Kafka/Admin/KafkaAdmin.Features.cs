@@ -5,16 +5,16 @@ using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Adapters.Kafka.Admin;
 
-/// <summary>Reads the feature levels of all brokers. Thread-safe.</summary>
-internal sealed class KafkaFeatures(BrokerCalls calls, Func<CancellationToken, Task<KafkaView>> describeCluster)
+// Reads the feature levels of all brokers.
+public sealed partial class KafkaAdmin
 {
     /// <summary>
     /// Takes the finalized features from the broker with the highest epoch, because a broker may lag behind the others.
     /// </summary>
     public async Task<FeaturesView> DescribeFeaturesAsync(CancellationToken cancellationToken)
     {
-        var responses = await calls.RequestEachAsync(
-            (await describeCluster(cancellationToken)).Brokers,
+        var responses = await _calls.RequestEachAsync(
+            await ListBrokersAsync(cancellationToken),
             ApiVersionsMessage.Request,
             cancellationToken
         );

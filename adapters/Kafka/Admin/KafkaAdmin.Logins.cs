@@ -4,33 +4,23 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka.Admin;
 
-/// <summary>Checks a password by logging in on a new connection. Thread-safe.</summary>
-/// <param name="sharesListener">Whether the admin client uses the same listener as the users.</param>
-/// <param name="timeout">The timeout for one address.</param>
-internal sealed class KafkaLoginProbe(
-    KafkaMetadata metadata,
-    bool sharesListener,
-    TimeSpan timeout,
-    IPortForwarder? forwarder
-)
+// Checks a password by logging in on a new connection.
+public sealed partial class KafkaAdmin
 {
-    private const int MaxAddresses = 3;
+    private const int MaxLoginAddresses = 3;
 
-    /// <inheritdoc cref="IKafkaAdmin.ProbeLoginAsync"/>
-    public async Task<Observed<LoginResult>> ProbeAsync(
+    public async Task<Observed<LoginResult>> ProbeLoginAsync(
         ResolvedConnection listener,
         SaslSettings.UserPassword login,
         CancellationToken cancellationToken
     )
     {
-        var brokers = (await metadata.ReadAsync([], cancellationToken)).Cluster.Brokers;
-        var reports = await metadata.RequestEachAsync(
+        var brokers = await ListBrokersAsync(cancellationToken);
+        var reports = await _metadata.RequestEachAsync(
             brokers,
             PasswordsMessage.Create([login.User]),
             cancellationToken
@@ -56,7 +46,7 @@ internal sealed class KafkaLoginProbe(
         {
             ProbesListeners = false,
         };
-        var calls = new BrokerCalls(security, timeout, forwarder);
+        var calls = new BrokerCalls(security, _shortTimeout, _forwarder);
         var bootstrap = KafkaMetadata.ParseServers(listener.BootstrapServers);
         var result = await LogInAsync(calls, bootstrap, cancellationToken);
         if (result is not Observed<LoginResult>.Known { Value: LoginResult.Rejected } || counts.Count == brokers.Length)
@@ -65,7 +55,7 @@ internal sealed class KafkaLoginProbe(
         // The bootstrap address may have led to a broker that has lost the password.
         var holders = brokers
             .Where(broker => counts.ContainsKey(broker.Id))
-            .Select(broker => sharesListener ? broker : broker with { Port = bootstrap[0].Port });
+            .Select(broker => _sharesListenerWithUsers ? broker : broker with { Port = bootstrap[0].Port });
         return await LogInAsync(calls, holders, cancellationToken);
     }
 
@@ -78,7 +68,7 @@ internal sealed class KafkaLoginProbe(
         try
         {
             var request = ApiVersionsMessage.Request;
-            await calls.RequestAnyAsync([.. addresses.Take(MaxAddresses)], request, cancellationToken);
+            await calls.RequestAnyAsync([.. addresses.Take(MaxLoginAddresses)], request, cancellationToken);
             return new Observed<LoginResult>.Known(LoginResult.Accepted);
         }
         catch (ServerApiException failure) when (failure.Code == (int)ErrorCode.SaslAuthenticationFailed)

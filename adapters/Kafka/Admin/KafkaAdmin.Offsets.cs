@@ -2,16 +2,13 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Confluent.Kafka;
 using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Adapters.Kafka.Admin;
 
-/// <summary>
-/// Reads the offsets of partitions from their leaders, and the IDs and retention of topics. Thread-safe.
-/// </summary>
-internal sealed class KafkaOffsets(KafkaMetadata metadata, BrokerCalls calls)
+// Reads the offsets of partitions from their leaders, and the IDs and retention of topics.
+public sealed partial class KafkaAdmin
 {
     private const int PartitionsPerRequest = 5000;
     private const int TopicsPerRequest = 2000;
@@ -19,34 +16,39 @@ internal sealed class KafkaOffsets(KafkaMetadata metadata, BrokerCalls calls)
     /// <summary>Retention beyond this counts as unlimited. Some users set the largest 64-bit number.</summary>
     private static readonly TimeSpan MaxRetention = TimeSpan.FromDays(36_500);
 
-    public Task<IReadOnlyDictionary<PartitionId, Observed<OffsetRange>>> ListAsync(
+    public Task<IReadOnlyDictionary<PartitionId, Observed<OffsetRange>>> ListOffsetsAsync(
         IReadOnlyCollection<PartitionId> partitions,
         CancellationToken cancellationToken
     ) =>
-        ReadFromLeadersAsync(partitions, (leader, led) => ListAsync(leader, led, cancellationToken), cancellationToken);
+        ReadFromLeadersAsync(
+            partitions,
+            (leader, led) => ListRangesAsync(leader, led, cancellationToken),
+            cancellationToken
+        );
 
-    public Task<IReadOnlyDictionary<PartitionId, Observed<TimedOffset?>>> FindAsync(
+    public Task<IReadOnlyDictionary<PartitionId, Observed<TimedOffset?>>> FindOffsetsAsync(
         IReadOnlyCollection<PartitionId> partitions,
         DateTimeOffset time,
         CancellationToken cancellationToken
     ) =>
         ReadFromLeadersAsync(
             partitions,
-            (leader, led) => SendAsync(leader, led, time.ToUnixTimeMilliseconds(), ToRecord, cancellationToken),
+            (leader, led) =>
+                RequestOffsetsAsync(leader, led, time.ToUnixTimeMilliseconds(), ToRecord, cancellationToken),
             cancellationToken
         );
 
     public Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindNextRecordsAsync(
         IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
         CancellationToken cancellationToken
-    ) => new NextRecordFinder(metadata, calls).FindAsync(ranges, cancellationToken);
+    ) => new NextRecordFinder(_metadata, _shortCalls).FindAsync(ranges, cancellationToken);
 
     public async Task<IReadOnlyDictionary<string, string>> DescribeTopicIdsAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken
     )
     {
-        var cluster = await metadata.RequestAsync(MetadataMessage.ForLeaders(topics), cancellationToken);
+        var cluster = await _metadata.RequestAsync(MetadataMessage.ForLeaders(topics), cancellationToken);
         return cluster
             .Topics.Values.Where(topic => topic.Id != Guid.Empty)
             .ToDictionary(topic => topic.Name, topic => $"{topic.Id:N}", StringComparer.Ordinal);
@@ -61,7 +63,7 @@ internal sealed class KafkaOffsets(KafkaMetadata metadata, BrokerCalls calls)
         foreach (var chunk in topics.Chunk(TopicsPerRequest))
         {
             var request = ConfigsMessage.ForTopics(chunk, "cleanup.policy", "retention.ms", "retention.bytes");
-            foreach (var topic in await metadata.RequestAsync(request, cancellationToken))
+            foreach (var topic in await _metadata.RequestAsync(request, cancellationToken))
             {
                 if (!topic.Error.IsError)
                     retention[topic.Name] = LimitsOf(topic);
@@ -91,25 +93,31 @@ internal sealed class KafkaOffsets(KafkaMetadata metadata, BrokerCalls calls)
             long.TryParse(ValueOf(key), NumberStyles.None, CultureInfo.InvariantCulture, out var limit) ? limit : null;
     }
 
-    private static async Task<Dictionary<PartitionId, Observed<OffsetRange>>> ListAsync(
+    private static async Task<Dictionary<PartitionId, Observed<OffsetRange>>> ListRangesAsync(
         BrokerBatches leader,
         List<PartitionId> led,
         CancellationToken cancellationToken
     )
     {
         // The start is read first, so that it is never beyond the end.
-        var starts = await SendAsync(
+        var starts = await RequestOffsetsAsync(
             leader,
             led,
             ListOffsetsMessage.Earliest,
             found => found.Offset,
             cancellationToken
         );
-        var ends = await SendAsync(leader, led, ListOffsetsMessage.Latest, found => found.Offset, cancellationToken);
+        var ends = await RequestOffsetsAsync(
+            leader,
+            led,
+            ListOffsetsMessage.Latest,
+            found => found.Offset,
+            cancellationToken
+        );
         return led.ToDictionary(partition => partition, partition => ToRange(starts[partition], ends[partition]));
     }
 
-    private static Task<Dictionary<PartitionId, Observed<T>>> SendAsync<T>(
+    private static Task<Dictionary<PartitionId, Observed<T>>> RequestOffsetsAsync<T>(
         BrokerBatches leader,
         List<PartitionId> led,
         long timestamp,
@@ -150,7 +158,7 @@ internal sealed class KafkaOffsets(KafkaMetadata metadata, BrokerCalls calls)
         if (partitions.Count == 0)
             return ImmutableDictionary<PartitionId, Observed<T>>.Empty;
         var names = partitions.Select(partition => partition.Topic).ToHashSet(StringComparer.Ordinal);
-        var view = await metadata.ReadAsync(names, cancellationToken);
+        var view = await _metadata.ReadAsync(names, cancellationToken);
         var topics = view.Topics.ToDictionary(topic => topic.Name, StringComparer.Ordinal);
         var ledByBroker = view.Cluster.Brokers.ToDictionary(broker => broker.Id, _ => new List<PartitionId>());
         var results = new Dictionary<PartitionId, Observed<T>>();
@@ -167,7 +175,7 @@ internal sealed class KafkaOffsets(KafkaMetadata metadata, BrokerCalls calls)
         }
 
         var responses = await Task.WhenAll(
-            view.Cluster.Brokers.Select(broker => read(new BrokerBatches(calls, broker), ledByBroker[broker.Id]))
+            view.Cluster.Brokers.Select(broker => read(new BrokerBatches(_shortCalls, broker), ledByBroker[broker.Id]))
         );
         foreach (var (partition, result) in responses.SelectMany(response => response))
             results[partition] = result;

@@ -7,31 +7,29 @@ using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Adapters.Kafka.Admin;
 
-/// <summary>
-/// Describes consumer groups with a few requests per broker. A broker lists only the groups that it coordinates, so no
-/// FindCoordinator request is needed. That request would also create the offsets topic. Thread-safe.
-/// </summary>
-internal sealed class KafkaGroups(KafkaMetadata metadata, BrokerCalls calls)
+// Describes consumer groups with a few requests per broker. A broker lists only the groups that it coordinates, so no
+// FindCoordinator request is needed. That request would also create the offsets topic.
+public sealed partial class KafkaAdmin
 {
     private const string OffsetsTopic = "__consumer_offsets";
     private const string EmptyState = "Empty";
     private const int GroupsPerRequest = 250;
 
-    public async Task<ConsumerGroupsView> DescribeAsync(NameSelection selection, CancellationToken cancellationToken)
+    public async Task<ConsumerGroupsView> DescribeGroupsAsync(NameSelection groups, CancellationToken cancellationToken)
     {
-        var view = await metadata.ReadAsync([OffsetsTopic], cancellationToken);
+        var view = await _metadata.ReadAsync([OffsetsTopic], cancellationToken);
         var brokers = await Task.WhenAll(
-            view.Cluster.Brokers.Select(broker => DescribeAsync(broker, selection, cancellationToken))
+            view.Cluster.Brokers.Select(broker => DescribeGroupsOfAsync(broker, groups, cancellationToken))
         );
 
         // Two brokers can list a group while its coordinator moves. The former coordinator then rejects OffsetFetch.
-        var groups = brokers
+        var views = brokers
             .SelectMany(broker => broker.Groups)
             .OrderBy(group => group.Offsets is Observed<IReadOnlyDictionary<PartitionId, long>>.Unknown)
             .DistinctBy(group => group.Id, StringComparer.Ordinal)
             .OrderBy(group => group.Id, StringComparer.Ordinal);
         var problem = brokers.Select(broker => broker.Problem).FirstOrDefault(reason => reason is not null);
-        return new ConsumerGroupsView([.. groups], problem ?? MissingCoordinators(view))
+        return new ConsumerGroupsView([.. views], problem ?? MissingCoordinators(view))
         {
             Denied = [.. brokers.SelectMany(broker => broker.Denied).Distinct().Order(StringComparer.Ordinal)],
             ShareGroups = [.. brokers.SelectMany(broker => broker.ShareGroups).DistinctBy(group => group.Id)],
@@ -48,19 +46,19 @@ internal sealed class KafkaGroups(KafkaMetadata metadata, BrokerCalls calls)
         return offline == 0 ? null : $"list groups: {offline} partition(s) of {OffsetsTopic} have no leader";
     }
 
-    private async Task<ConsumerGroupsView> DescribeAsync(
+    private async Task<ConsumerGroupsView> DescribeGroupsOfAsync(
         BrokerView broker,
         NameSelection selection,
         CancellationToken cancellationToken
     )
     {
-        var requests = new BrokerBatches(calls, broker);
+        var requests = new BrokerBatches(_shortCalls, broker);
         var listing = await requests.TrySendAsync(GroupMessages.ListGroups, cancellationToken);
         if (listing.Failure is not null)
             return new ConsumerGroupsView([], listing.Failure.Message);
 
         // A share coordinator that times out must not fail the requests for the other groups.
-        var shareRequests = new BrokerBatches(calls, broker);
+        var shareRequests = new BrokerBatches(_shortCalls, broker);
         var shareTopics = await shareRequests.SendAsync(
             listing.GetOrThrow().Where(group => group.IsShareGroup).Select(group => group.Id).Where(selection.Matches),
             GroupsPerRequest,

@@ -4,79 +4,94 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka.Admin;
 
-/// <summary>
-/// Reads and alters the configuration of brokers. It does not use Confluent's client, which blocks on a broker that
-/// joined after its last metadata refresh, and rejects the empty resource name that Kafka uses for the cluster-wide
-/// default. Thread-safe.
-/// </summary>
-internal sealed class KafkaBrokerSettings(BrokerCalls calls)
+// Reads and alters the configuration of brokers. It does not use Confluent's client, which blocks on a broker that
+// joined after its last metadata refresh, and rejects the empty resource name that Kafka uses for the cluster-wide
+// default.
+public sealed partial class KafkaAdmin
 {
     /// <summary>Queries all brokers concurrently, because each broker reports only its own configuration.</summary>
     /// <exception cref="ServerApiException">A broker did not respond.</exception>
-    public async Task<ImmutableSortedDictionary<int, ImmutableSortedDictionary<string, BrokerSetting>>> DescribeAsync(
-        ImmutableArray<BrokerView> brokers,
-        CancellationToken cancellationToken
-    )
+    public async Task<ClusterSettingsView> DescribeBrokerConfigsAsync(CancellationToken cancellationToken)
     {
-        var settings = await Task.WhenAll(brokers.Select(broker => DescribeAsync(broker, cancellationToken)));
-        return brokers.Zip(settings).ToImmutableSortedDictionary(pair => pair.First.Id, pair => pair.Second);
+        var cluster = await DescribeClusterAsync(cancellationToken);
+        var settings = await Task.WhenAll(
+            cluster.Brokers.Select(broker => DescribeSettingsAsync(broker, cancellationToken))
+        );
+        var byBroker = cluster
+            .Brokers.Zip(settings)
+            .ToImmutableSortedDictionary(pair => pair.First.Id, pair => pair.Second);
+        return new ClusterSettingsView(cluster.ClusterId, byBroker);
     }
 
-    /// <inheritdoc cref="IKafkaAdmin.HasBrokerConfigAsync"/>
-    public async Task<bool> HasAsync(BrokerView broker, string name, CancellationToken cancellationToken) =>
-        (await ReadAsync(broker, cancellationToken)).Any(setting => setting.Name == name);
+    public async Task<bool> HasBrokerConfigAsync(string name, CancellationToken cancellationToken)
+    {
+        var brokers = await ListBrokersAsync(cancellationToken);
+        return (await ReadSettingsAsync(brokers[0], cancellationToken)).Any(setting => setting.Name == name);
+    }
 
-    /// <summary>Alters the dynamic configuration of one broker, or the cluster-wide default.</summary>
-    /// <param name="brokers">The live brokers.</param>
-    /// <param name="broker">The broker id; null for the cluster-wide default.</param>
-    /// <param name="changes">The new values. A null value deletes the setting.</param>
     /// <exception cref="ServerApiException">
     /// Kafka rejected the change, or the broker is not live or did not respond. For the cluster-wide default, no broker
     /// responded.
     /// </exception>
-    public Task AlterAsync(
-        ImmutableArray<BrokerView> brokers,
+    public async Task AlterBrokerConfigAsync(
         int? broker,
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
     )
     {
+        var brokers = await ListBrokersAsync(cancellationToken);
         if (broker is not { } id)
-            return calls.RequestAnyAsync(brokers, AlterConfigsMessage.ForAllBrokers(changes), cancellationToken);
+        {
+            await _calls.RequestAnyAsync(brokers, AlterConfigsMessage.ForAllBrokers(changes), cancellationToken);
+            return;
+        }
+
         var request = AlterConfigsMessage.ForBroker(id, changes);
         var target = brokers.FirstOrDefault(candidate => candidate.Id == id)
             ?? throw new ServerApiException(isRejection: false, $"{request.Operation}: the broker is not registered");
-        return calls.RequestAsync(target, request, cancellationToken);
+        await _calls.RequestAsync(target, request, cancellationToken);
     }
 
-    /// <summary>Validates a change of the settings that all brokers share, without applying it.</summary>
-    /// <exception cref="ServerApiException">Kafka rejects the change, or no broker responds.</exception>
-    public Task ValidateAsync(
-        ImmutableArray<BrokerView> brokers,
+    public async Task ValidateBrokerConfigAsync(
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
-    ) => calls.RequestAnyAsync(brokers, AlterConfigsMessage.ValidateForAllBrokers(changes), cancellationToken);
+    )
+    {
+        var brokers = await ListBrokersAsync(cancellationToken);
+        await _calls.RequestAnyAsync(brokers, AlterConfigsMessage.ValidateForAllBrokers(changes), cancellationToken);
+    }
 
-    private async Task<ImmutableSortedDictionary<string, BrokerSetting>> DescribeAsync(
+    /// <summary>
+    /// Makes the broker reload its keystore by deleting a setting that is not set. Any change to a broker's own dynamic
+    /// configuration triggers the reload, and this change leaves no value that would later override the broker's
+    /// configuration file. Source: KIP-226 and KAFKA-14136.
+    /// </summary>
+    public Task ReloadCertificatesAsync(int broker, string listener, CancellationToken cancellationToken) =>
+        AlterBrokerConfigAsync(
+            broker,
+            new Dictionary<string, string?> { [$"listener.name.{listener}.ssl.keystore.location"] = null },
+            cancellationToken
+        );
+
+    private async Task<ImmutableSortedDictionary<string, BrokerSetting>> DescribeSettingsAsync(
         BrokerView broker,
         CancellationToken cancellationToken
     ) =>
-        (await ReadAsync(broker, cancellationToken))
+        (await ReadSettingsAsync(broker, cancellationToken))
             .Select(setting => KeyValuePair.Create(setting.Name, ToBrokerSetting(setting)))
             .Where(setting => setting.Value != BrokerSetting.None)
             .ToImmutableSortedDictionary(StringComparer.Ordinal);
 
-    private async Task<ImmutableArray<SettingResponse>> ReadAsync(
+    private async Task<ImmutableArray<SettingResponse>> ReadSettingsAsync(
         BrokerView broker,
         CancellationToken cancellationToken
     )
     {
         var request = ConfigsMessage.ForBroker(broker.Id);
-        if (await calls.RequestAsync(broker, request, cancellationToken) is not [var response])
+        if (await _calls.RequestAsync(broker, request, cancellationToken) is not [var response])
             throw new ServerApiException(
                 isRejection: false,
                 $"{request.Operation}: the broker's response is malformed"
