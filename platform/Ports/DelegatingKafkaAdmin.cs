@@ -186,11 +186,16 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     public virtual Task<QuorumView> DescribeQuorumAsync(CancellationToken cancellationToken) =>
         ReadAsync("describe-quorum", admin => admin.DescribeQuorumAsync(cancellationToken), cancellationToken);
 
-    public virtual Task AddVoterAsync(string clusterId, NewVoter voter, CancellationToken cancellationToken) =>
+    public virtual Task AddVoterAsync(
+        string clusterId,
+        NewVoter voter,
+        QuorumAddress? direct,
+        CancellationToken cancellationToken
+    ) =>
         WriteAsync(
             "add-voter",
             $"{voter.Id}",
-            admin => admin.AddVoterAsync(clusterId, voter, cancellationToken),
+            admin => admin.AddVoterAsync(clusterId, voter, direct, cancellationToken),
             cancellationToken
         );
 
@@ -198,12 +203,13 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         string clusterId,
         int id,
         DirectoryId directory,
+        QuorumAddress? direct,
         CancellationToken cancellationToken
     ) =>
         WriteAsync(
             "remove-voter",
             $"{id}",
-            admin => admin.RemoveVoterAsync(clusterId, id, directory, cancellationToken),
+            admin => admin.RemoveVoterAsync(clusterId, id, directory, direct, cancellationToken),
             cancellationToken
         );
 
@@ -214,31 +220,6 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         ReadAsync(
             "describe-controllers",
             admin => admin.DescribeControllersAsync(controllers, cancellationToken),
-            cancellationToken
-        );
-
-    public virtual Task AddVoterDirectlyAsync(
-        QuorumAddress quorum,
-        NewVoter voter,
-        CancellationToken cancellationToken
-    ) =>
-        WriteAsync(
-            "add-voter",
-            $"{voter.Id}",
-            admin => admin.AddVoterDirectlyAsync(quorum, voter, cancellationToken),
-            cancellationToken
-        );
-
-    public virtual Task RemoveVoterDirectlyAsync(
-        QuorumAddress quorum,
-        int id,
-        DirectoryId directory,
-        CancellationToken cancellationToken
-    ) =>
-        WriteAsync(
-            "remove-voter",
-            $"{id}",
-            admin => admin.RemoveVoterDirectlyAsync(quorum, id, directory, cancellationToken),
             cancellationToken
         );
 

@@ -17,7 +17,10 @@ public interface IKafkaMembership
     /// voter, so describe the quorum after a failure. Source: KIP-853.
     /// </summary>
     /// <param name="clusterId">The expected cluster ID. A cluster with a different ID rejects the request.</param>
-    Task AddVoterAsync(string clusterId, NewVoter voter, CancellationToken cancellationToken);
+    /// <param name="direct">
+    /// The controllers, if a broker may be in ZooKeeper mode and cannot forward the request; otherwise null.
+    /// </param>
+    Task AddVoterAsync(string clusterId, NewVoter voter, QuorumAddress? direct, CancellationToken cancellationToken);
 
     /// <summary>
     /// Removes a voter, and returns once the quorum operates without it. The call fails if the controller is not a
@@ -25,7 +28,13 @@ public interface IKafkaMembership
     /// levels, and no feature can be upgraded beyond them without <see cref="RefreshRemovedControllersAsync"/>.
     /// </summary>
     /// <inheritdoc cref="AddVoterAsync"/>
-    Task RemoveVoterAsync(string clusterId, int id, DirectoryId directory, CancellationToken cancellationToken);
+    Task RemoveVoterAsync(
+        string clusterId,
+        int id,
+        DirectoryId directory,
+        QuorumAddress? direct,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>
     /// Registers each controller that is neither desired nor a voter again, with the feature levels that the active

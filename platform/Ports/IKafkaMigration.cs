@@ -16,17 +16,6 @@ public interface IKafkaMigration
         CancellationToken cancellationToken
     );
 
-    /// <summary>Like <see cref="IKafkaMembership.AddVoterAsync"/>, but without a broker.</summary>
-    Task AddVoterDirectlyAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken);
-
-    /// <summary>Like <see cref="IKafkaMembership.RemoveVoterAsync"/>, but without a broker.</summary>
-    Task RemoveVoterDirectlyAsync(
-        QuorumAddress quorum,
-        int id,
-        DirectoryId directory,
-        CancellationToken cancellationToken
-    );
-
     Task<ZooKeeperView> DescribeZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken);
 
     /// <summary>

@@ -181,15 +181,20 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
             cancellationToken
         );
 
-    public Task AddVoterAsync(string clusterId, NewVoter voter, CancellationToken cancellationToken) =>
-        WriteAsync(() => cluster.Quorum.AddVoter(voter, cluster.Now), cancellationToken);
+    public Task AddVoterAsync(
+        string clusterId,
+        NewVoter voter,
+        QuorumAddress? direct,
+        CancellationToken cancellationToken
+    ) => ChangeVotersAsync(direct, () => cluster.Quorum.AddVoter(voter, cluster.Now), cancellationToken);
 
     public Task RemoveVoterAsync(
         string clusterId,
         int id,
         DirectoryId directory,
+        QuorumAddress? direct,
         CancellationToken cancellationToken
-    ) => WriteAsync(() => cluster.Quorum.RemoveVoter(id, directory), cancellationToken);
+    ) => ChangeVotersAsync(direct, () => cluster.Quorum.RemoveVoter(id, directory), cancellationToken);
 
     public Task<QuorumView> DescribeControllersAsync(
         ImmutableArray<BrokerView> controllers,
@@ -198,16 +203,6 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         cluster.RespondWithoutBrokerAsync(HasQuorum, () =>
             ((Observed<QuorumView>.Known)cluster.Quorum.Describe([], cluster.Now)).Value
         );
-
-    public Task AddVoterDirectlyAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken) =>
-        cluster.RespondWithoutBrokerAsync(HasQuorum, () => cluster.Quorum.AddVoter(voter, cluster.Now));
-
-    public Task RemoveVoterDirectlyAsync(
-        QuorumAddress quorum,
-        int id,
-        DirectoryId directory,
-        CancellationToken cancellationToken
-    ) => cluster.RespondWithoutBrokerAsync(HasQuorum, () => cluster.Quorum.RemoveVoter(id, directory));
 
     public Task<ZooKeeperView> DescribeZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
         cluster.RespondWithoutBrokerAsync(
@@ -392,6 +387,12 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
 
     private Task<T> WriteAsync<T>(Func<T> call, CancellationToken cancellationToken) =>
         cluster.RespondAsync(isWrite: true, call, cancellationToken);
+
+    private Task<bool> ChangeVotersAsync(
+        QuorumAddress? direct,
+        Func<bool> change,
+        CancellationToken cancellationToken
+    ) => direct is null ? WriteAsync(change, cancellationToken) : cluster.RespondWithoutBrokerAsync(HasQuorum, change);
 
     private bool HasQuorum() => cluster.Quorum.Voters.Any() && !cluster.Quorum.IsLost;
 

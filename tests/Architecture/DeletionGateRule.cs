@@ -28,7 +28,6 @@ internal static partial class DeletionGateRule
     private static readonly string[] Reversible =
     [
         "IKafkaMembership.RemoveVoterAsync",
-        "IKafkaMigration.RemoveVoterDirectlyAsync",
         "IKafkaUsers.RemoveAclsAsync",
         "IKubernetesApi.RemoveFinalizerAsync",
         "ReplicaThrottle.RemoveAsync",

@@ -239,7 +239,7 @@ public sealed class ScalingTests(ITestOutputHelper output)
             ]
         );
 
-        await admin.RemoveVoterAsync(brokers.ClusterId, follower.Id, follower.Directory!, default);
+        await admin.RemoveVoterAsync(brokers.ClusterId, follower.Id, follower.Directory!, direct: null, default);
         var quorumAfterRemoval = await WaitForQuorumAsync(admin, view =>
             view.Voters.Length == 1 && view.Observers.Any(observer => observer.Id == follower.Id)
         );
@@ -252,24 +252,32 @@ public sealed class ScalingTests(ITestOutputHelper output)
             (ErrorCode?)
                 (
                     await Assert.ThrowsAsync<ServerApiException>(() =>
-                        admin.RemoveVoterAsync(brokers.ClusterId, follower.Id, follower.Directory!, default)
+                        admin.RemoveVoterAsync(
+                            brokers.ClusterId,
+                            follower.Id,
+                            follower.Directory!,
+                            direct: null,
+                            default
+                        )
                     )
                 ).Code
         );
         Assert.True(
             (
-                await Assert.ThrowsAsync<ServerApiException>(() => admin.AddVoterAsync("another", newVoter, default))
+                await Assert.ThrowsAsync<ServerApiException>(() =>
+                    admin.AddVoterAsync("another", newVoter, direct: null, default)
+                )
             ).IsRejection
         );
 
-        await admin.AddVoterAsync(brokers.ClusterId, newVoter, default);
+        await admin.AddVoterAsync(brokers.ClusterId, newVoter, direct: null, default);
         await WaitForQuorumAsync(admin, view => view.Voters.Length == 2);
         Assert.Equal(
             KafkaErrors.DuplicateVoter,
             (ErrorCode?)
                 (
                     await Assert.ThrowsAsync<ServerApiException>(() =>
-                        admin.AddVoterAsync(brokers.ClusterId, newVoter, default)
+                        admin.AddVoterAsync(brokers.ClusterId, newVoter, direct: null, default)
                     )
                 ).Code
         );
@@ -289,7 +297,7 @@ public sealed class ScalingTests(ITestOutputHelper output)
             "broker 2 to be empty"
         );
         var voter = (await admin.DescribeQuorumAsync(default)).Voters.Single(voter => voter.Id == 2);
-        await admin.RemoveVoterAsync(brokers.ClusterId, 2, voter.Directory!, default);
+        await admin.RemoveVoterAsync(brokers.ClusterId, 2, voter.Directory!, direct: null, default);
         await WaitForQuorumAsync(admin, view => view is { Leader: 1, Voters.Length: 1 });
         await brokers.Nodes[1].StopAsync(default);
         await Eventually.TrueAsync(

@@ -25,16 +25,6 @@ public sealed partial class KafkaAdmin
         throw new ServerApiException(isRejection: false, $"no controller is the leader: {reasons.FirstOrDefault()}");
     }
 
-    public Task AddVoterDirectlyAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken) =>
-        RequestLeaderAsync(quorum, VoterMessage.Add(quorum.ClusterId, voter, _controllerTimeout), cancellationToken);
-
-    public Task RemoveVoterDirectlyAsync(
-        QuorumAddress quorum,
-        int id,
-        DirectoryId directory,
-        CancellationToken cancellationToken
-    ) => RequestLeaderAsync(quorum, VoterMessage.Remove(quorum.ClusterId, id, directory), cancellationToken);
-
     public async Task<ImmutableArray<int>> RefreshRemovedControllersAsync(
         QuorumAddress quorum,
         CancellationToken cancellationToken
@@ -64,13 +54,17 @@ public sealed partial class KafkaAdmin
         return [.. removed.Select(controller => controller.Id).Order()];
     }
 
+    /// <param name="quorum">Null to let a broker forward the request.</param>
     /// <exception cref="ServerApiException">No controller is the leader, or the request failed.</exception>
     private async Task<T> RequestLeaderAsync<T>(
-        QuorumAddress quorum,
+        QuorumAddress? quorum,
         BrokerRequest<T> request,
         CancellationToken cancellationToken
     )
     {
+        if (quorum is null)
+            return await _controller.RequestAsync(request, cancellationToken);
+
         var view = await DescribeControllersAsync(quorum.Controllers, cancellationToken);
         var leader = quorum.Controllers.FirstOrDefault(controller => controller.Id == view.Leader)
             ?? throw new ServerApiException(isRejection: false, "no controller is the leader");

@@ -184,15 +184,20 @@ public sealed partial class KafkaAdmin : IKafkaAdmin, IDisposable
     public Task<QuorumView> DescribeQuorumAsync(CancellationToken cancellationToken) =>
         _controller.RequestAsync(QuorumMessage.Request, cancellationToken);
 
-    public Task AddVoterAsync(string clusterId, NewVoter voter, CancellationToken cancellationToken) =>
-        _controller.RequestAsync(VoterMessage.Add(clusterId, voter, _controllerTimeout), cancellationToken);
+    public Task AddVoterAsync(
+        string clusterId,
+        NewVoter voter,
+        QuorumAddress? direct,
+        CancellationToken cancellationToken
+    ) => RequestLeaderAsync(direct, VoterMessage.Add(clusterId, voter, _controllerTimeout), cancellationToken);
 
     public Task RemoveVoterAsync(
         string clusterId,
         int id,
         DirectoryId directory,
+        QuorumAddress? direct,
         CancellationToken cancellationToken
-    ) => _controller.RequestAsync(VoterMessage.Remove(clusterId, id, directory), cancellationToken);
+    ) => RequestLeaderAsync(direct, VoterMessage.Remove(clusterId, id, directory), cancellationToken);
 
     public Task<bool> UnregisterBrokerAsync(int id, CancellationToken cancellationToken) =>
         _controller.RequestAsync(UnregisterMessage.Create(id), cancellationToken);

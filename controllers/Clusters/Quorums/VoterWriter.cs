@@ -35,16 +35,10 @@ internal sealed class VoterWriter(IKafkaAdminProvider kafka, KubernetesEventReco
         switch (decision)
         {
             case VoterAction.Add add:
-                if (direct is null)
-                    await admin.AddVoterAsync(clusterId, add.Voter, cancellationToken);
-                else
-                    await admin.AddVoterDirectlyAsync(direct, add.Voter, cancellationToken);
+                await admin.AddVoterAsync(clusterId, add.Voter, direct, cancellationToken);
                 return await RecordEventAsync(live, "VoteGiven", $"add voter {add.Pod}", cancellationToken);
             case VoterAction.Remove { Directory: { } directory } remove:
-                if (direct is null)
-                    await admin.RemoveVoterAsync(clusterId, remove.Id, directory, cancellationToken);
-                else
-                    await admin.RemoveVoterDirectlyAsync(direct, remove.Id, directory, cancellationToken);
+                await admin.RemoveVoterAsync(clusterId, remove.Id, directory, direct, cancellationToken);
                 return await RecordEventAsync(live, "VoteTaken", $"remove voter {remove.Pod}", cancellationToken);
             default:
                 return null;

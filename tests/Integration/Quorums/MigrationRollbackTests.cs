@@ -81,16 +81,18 @@ public sealed class MigrationRollbackTests(ITestOutputHelper output)
             "the empty controller to catch up"
         );
 
-        await admin.RemoveVoterDirectlyAsync(
-            quorum,
+        await admin.RemoveVoterAsync(
+            quorum.ClusterId,
             lost,
             view.Voters.Single(voter => voter.Id == lost).Directory!,
+            quorum,
             default
         );
         var endpoint = new VoterEndpoint("CONTROLLER", LoopbackPort.Host, servers.PortOf(lost).Number);
-        await admin.AddVoterDirectlyAsync(
-            quorum,
+        await admin.AddVoterAsync(
+            quorum.ClusterId,
             new NewVoter(lost, view.Observers.Single().Directory!, [endpoint]),
+            quorum,
             default
         );
 

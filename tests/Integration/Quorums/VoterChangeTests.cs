@@ -29,7 +29,7 @@ public sealed class VoterChangeTests
         using var admin = await StartAsync(servers, voters: [1000, 1001], knownToBroker: [1000]);
         var quorum = new QuorumAddress(ClusterId, "CONTROLLER", HasTls: true, [servers.ViewOf(1000)]);
         var leaving = (await admin.DescribeQuorumAsync(default)).Voters.Single(voter => voter.Id == 1001);
-        await admin.RemoveVoterAsync(ClusterId, leaving.Id, leaving.Directory!, default);
+        await admin.RemoveVoterAsync(ClusterId, leaving.Id, leaving.Directory!, direct: null, default);
         await servers.StopAsync(leaving.Id);
 
         foreach (var version in versions[1..])

@@ -83,7 +83,7 @@ public sealed class QuorumMembershipStepTests
         Run(async platform =>
         {
             var lost = (await platform.Orders.DescribeQuorumAsync(default)).Voters.Single(voter => voter.Id == 1002);
-            await platform.Orders.RemoveVoterAsync("", lost.Id, lost.Directory!, default);
+            await platform.Orders.RemoveVoterAsync("", lost.Id, lost.Directory!, direct: null, default);
             var withStatus = Cluster(3).Manifest.ToNode();
             withStatus["status"] = new JsonObject { ["voters"] = new JsonArray(1000, 1001) };
             await platform.Api.ApplyStatusAsync(

@@ -24,7 +24,7 @@ public sealed class VoterRestorerTests
                 await ShortLivedWorker.ApplyAsync(platform, platform.Api, platform.Kafka, World.Cluster())
             );
             var lost = (await platform.Orders.DescribeQuorumAsync(default)).Voters.Single(voter => voter.Id == 1001);
-            await platform.Orders.RemoveVoterAsync("", lost.Id, lost.Directory!, default);
+            await platform.Orders.RemoveVoterAsync("", lost.Id, lost.Directory!, direct: null, default);
 
             var publisher = new MemoryEventPublisher();
             await using var services = TestWorkerServices
