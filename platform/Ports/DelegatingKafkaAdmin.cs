@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Observation;
@@ -12,36 +13,32 @@ namespace GitOpsKafka.Platform.Ports;
 public abstract class DelegatingKafkaAdmin : IKafkaAdmin
 {
     public virtual Task<KafkaView> DescribeClusterAsync(CancellationToken cancellationToken) =>
-        ReadAsync("describe-cluster", admin => admin.DescribeClusterAsync(cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.DescribeClusterAsync(cancellationToken), cancellationToken);
 
     public virtual Task<KafkaHealthView> DescribeHealthAsync(bool hasQuorum, CancellationToken cancellationToken) =>
-        ReadAsync(
-            "describe-health",
-            admin => admin.DescribeHealthAsync(hasQuorum, cancellationToken),
-            cancellationToken
-        );
+        ReadAsync(admin => admin.DescribeHealthAsync(hasQuorum, cancellationToken), cancellationToken);
 
     public virtual Task<KafkaPlacementView> DescribePlacementAsync(CancellationToken cancellationToken) =>
-        ReadAsync("describe-placement", admin => admin.DescribePlacementAsync(cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.DescribePlacementAsync(cancellationToken), cancellationToken);
 
     public virtual Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
         IReadOnlyCollection<string>? names,
         CancellationToken cancellationToken
-    ) => ReadAsync("describe-topics", admin => admin.DescribeTopicsAsync(names, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.DescribeTopicsAsync(names, cancellationToken), cancellationToken);
 
     public virtual Task<TopicListing> ListTopicsAsync(CancellationToken cancellationToken) =>
-        ReadAsync("describe-topics", admin => admin.ListTopicsAsync(cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.ListTopicsAsync(cancellationToken), cancellationToken);
 
     public virtual Task<IReadOnlyList<PartitionId>> ListPartitionsAsync(
         NameSelection topics,
         CancellationToken cancellationToken
-    ) => ReadAsync("list-partitions", admin => admin.ListPartitionsAsync(topics, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.ListPartitionsAsync(topics, cancellationToken), cancellationToken);
 
     public virtual Task<UserListing> ListUsersAsync(string? name, CancellationToken cancellationToken) =>
-        ReadAsync("describe-users", admin => admin.ListUsersAsync(name, cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.ListUsersAsync(name, cancellationToken), cancellationToken);
 
     public virtual Task<bool> HasBrokerConfigAsync(string name, CancellationToken cancellationToken) =>
-        ReadAsync("describe-settings", admin => admin.HasBrokerConfigAsync(name, cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.HasBrokerConfigAsync(name, cancellationToken), cancellationToken);
 
     public virtual Task CreateTopicAsync(
         string name,
@@ -81,7 +78,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         WriteAsync("delete-topic", name, admin => admin.DeleteTopicAsync(name, cancellationToken), cancellationToken);
 
     public virtual Task<ClusterSettingsView> DescribeBrokerConfigsAsync(CancellationToken cancellationToken) =>
-        ReadAsync("describe-settings", admin => admin.DescribeBrokerConfigsAsync(cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.DescribeBrokerConfigsAsync(cancellationToken), cancellationToken);
 
     public virtual Task AlterBrokerConfigAsync(
         int? broker,
@@ -103,7 +100,6 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         CancellationToken cancellationToken
     ) =>
         ReadAsync(
-            "validate-creation",
             admin => admin.ValidateTopicCreationAsync(name, partitions, replicationFactor, config, cancellationToken),
             cancellationToken
         );
@@ -112,22 +108,12 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         string name,
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "validate-topic",
-            admin => admin.ValidateTopicConfigAsync(name, changes, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.ValidateTopicConfigAsync(name, changes, cancellationToken), cancellationToken);
 
     public virtual Task ValidateBrokerConfigAsync(
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "validate-settings",
-            admin => admin.ValidateBrokerConfigAsync(changes, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.ValidateBrokerConfigAsync(changes, cancellationToken), cancellationToken);
 
     public virtual Task ReloadCertificatesAsync(int broker, string listener, CancellationToken cancellationToken) =>
         WriteAsync(
@@ -138,7 +124,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         );
 
     public virtual Task<ImmutableArray<ReassignmentView>> ListReassignmentsAsync(CancellationToken cancellationToken) =>
-        ReadAsync("list-reassignments", admin => admin.ListReassignmentsAsync(cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.ListReassignmentsAsync(cancellationToken), cancellationToken);
 
     public virtual Task<ImmutableArray<PartitionError>> ReassignAsync(
         IReadOnlyCollection<PartitionPlacement> placements,
@@ -181,10 +167,10 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
 
     public virtual Task<ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirContents>>>> DescribeLogDirsAsync(
         CancellationToken cancellationToken
-    ) => ReadAsync("describe-log-dirs", admin => admin.DescribeLogDirsAsync(cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.DescribeLogDirsAsync(cancellationToken), cancellationToken);
 
     public virtual Task<QuorumView> DescribeQuorumAsync(CancellationToken cancellationToken) =>
-        ReadAsync("describe-quorum", admin => admin.DescribeQuorumAsync(cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.DescribeQuorumAsync(cancellationToken), cancellationToken);
 
     public virtual Task AddVoterAsync(
         string clusterId,
@@ -216,22 +202,12 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     public virtual Task<QuorumView> DescribeControllersAsync(
         ImmutableArray<BrokerView> controllers,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "describe-controllers",
-            admin => admin.DescribeControllersAsync(controllers, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.DescribeControllersAsync(controllers, cancellationToken), cancellationToken);
 
     public virtual Task<ZooKeeperView> DescribeZooKeeperAsync(
         ZooKeeperAddress address,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "describe-zookeeper",
-            admin => admin.DescribeZooKeeperAsync(address, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.DescribeZooKeeperAsync(address, cancellationToken), cancellationToken);
 
     public virtual Task ReleaseZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
         WriteAsync(
@@ -244,7 +220,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     public virtual Task<ImmutableSortedDictionary<string, string>> DescribeLoggersAsync(
         BrokerView node,
         CancellationToken cancellationToken
-    ) => ReadAsync("describe-loggers", admin => admin.DescribeLoggersAsync(node, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.DescribeLoggersAsync(node, cancellationToken), cancellationToken);
 
     public virtual Task SetLoggersAsync(
         BrokerView node,
@@ -278,7 +254,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         );
 
     public virtual Task<FeaturesView> DescribeFeaturesAsync(CancellationToken cancellationToken) =>
-        ReadAsync("describe-features", admin => admin.DescribeFeaturesAsync(cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.DescribeFeaturesAsync(cancellationToken), cancellationToken);
 
     public virtual Task UpgradeFeaturesAsync(
         IReadOnlyDictionary<string, int> levels,
@@ -286,11 +262,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         CancellationToken cancellationToken
     ) =>
         validateOnly
-            ? ReadAsync(
-                "try-features",
-                admin => admin.UpgradeFeaturesAsync(levels, validateOnly, cancellationToken),
-                cancellationToken
-            )
+            ? ReadAsync(admin => admin.UpgradeFeaturesAsync(levels, validateOnly, cancellationToken), cancellationToken)
             : WriteAsync(
                 "raise-features",
                 "",
@@ -301,24 +273,18 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     public virtual Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
         string? name,
         CancellationToken cancellationToken
-    ) => ReadAsync("describe-users", admin => admin.DescribeUsersAsync(name, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.DescribeUsersAsync(name, cancellationToken), cancellationToken);
 
     public virtual Task<Observed<LoginResult>> ProbeLoginAsync(
         ResolvedConnection listener,
         SaslSettings.UserPassword login,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync("probe-login", admin => admin.ProbeLoginAsync(listener, login, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.ProbeLoginAsync(listener, login, cancellationToken), cancellationToken);
 
     public virtual Task<ImmutableSortedDictionary<int, BrokerUserView>> DescribeUserPerBrokerAsync(
         string name,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "describe-user-per-broker",
-            admin => admin.DescribeUserPerBrokerAsync(name, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.DescribeUserPerBrokerAsync(name, cancellationToken), cancellationToken);
 
     public virtual Task SetPasswordAsync(
         string user,
@@ -361,7 +327,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
 
     public virtual Task<ImmutableDictionary<QuotaEntity, QuotaLimits>> DescribeQuotasAsync(
         CancellationToken cancellationToken
-    ) => ReadAsync("describe-quotas", admin => admin.DescribeQuotasAsync(cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.DescribeQuotasAsync(cancellationToken), cancellationToken);
 
     public virtual Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken) =>
         WriteAsync("set-quota", "", admin => admin.SetQuotaAsync(entity, limits, cancellationToken), cancellationToken);
@@ -369,12 +335,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     public virtual Task<ImmutableSortedDictionary<string, string>> DescribeGroupConfigAsync(
         string group,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "describe-group-config",
-            admin => admin.DescribeGroupConfigAsync(group, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.DescribeGroupConfigAsync(group, cancellationToken), cancellationToken);
 
     public virtual Task AlterGroupConfigAsync(
         string group,
@@ -392,23 +353,14 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         string group,
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "validate-group-config",
-            admin => admin.ValidateGroupConfigAsync(group, changes, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.ValidateGroupConfigAsync(group, changes, cancellationToken), cancellationToken);
 
     public virtual Task<GroupPosition> DescribeGroupPositionAsync(
         string group,
         bool isShareGroup,
         CancellationToken cancellationToken
     ) =>
-        ReadAsync(
-            "describe-group-position",
-            admin => admin.DescribeGroupPositionAsync(group, isShareGroup, cancellationToken),
-            cancellationToken
-        );
+        ReadAsync(admin => admin.DescribeGroupPositionAsync(group, isShareGroup, cancellationToken), cancellationToken);
 
     public virtual Task<bool> TrySetGroupOffsetsAsync(
         string group,
@@ -426,51 +378,36 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     public virtual Task<ConsumerGroupsView> DescribeGroupsAsync(
         NameSelection groups,
         CancellationToken cancellationToken
-    ) => ReadAsync("describe-groups", admin => admin.DescribeGroupsAsync(groups, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.DescribeGroupsAsync(groups, cancellationToken), cancellationToken);
 
     public virtual Task<IReadOnlyDictionary<PartitionId, Observed<OffsetRange>>> ListOffsetsAsync(
         IReadOnlyCollection<PartitionId> partitions,
         CancellationToken cancellationToken
-    ) => ReadAsync("list-offsets", admin => admin.ListOffsetsAsync(partitions, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.ListOffsetsAsync(partitions, cancellationToken), cancellationToken);
 
     public virtual Task<IReadOnlyDictionary<PartitionId, Observed<TimedOffset?>>> FindOffsetsAsync(
         IReadOnlyCollection<PartitionId> partitions,
         DateTimeOffset time,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "find-offsets",
-            admin => admin.FindOffsetsAsync(partitions, time, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.FindOffsetsAsync(partitions, time, cancellationToken), cancellationToken);
 
     public virtual Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindNextRecordsAsync(
         IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
         CancellationToken cancellationToken
-    ) => ReadAsync("find-records", admin => admin.FindNextRecordsAsync(ranges, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.FindNextRecordsAsync(ranges, cancellationToken), cancellationToken);
 
     public virtual Task<IReadOnlyDictionary<string, string>> DescribeTopicIdsAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "describe-topic-ids",
-            admin => admin.DescribeTopicIdsAsync(topics, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.DescribeTopicIdsAsync(topics, cancellationToken), cancellationToken);
 
     public virtual Task<IReadOnlyDictionary<string, RetentionLimits>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "describe-retention",
-            admin => admin.DescribeRetentionAsync(topics, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.DescribeRetentionAsync(topics, cancellationToken), cancellationToken);
 
     public Task<T> QueryAsync<T>(IKafkaQuery<T> query, CancellationToken cancellationToken) =>
-        ReadAsync(query.Operation, admin => admin.QueryAsync(query, cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.QueryAsync(query, cancellationToken), cancellationToken, query.Operation);
 
     /// <summary>Intercepts a call.</summary>
     /// <param name="call">The description of the call.</param>
@@ -482,16 +419,16 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     );
 
     private Task<T> ReadAsync<T>(
-        string operation,
         Func<IKafkaAdmin, Task<T>> invoke,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        [CallerMemberName] string operation = ""
     ) => CallAsync(new KafkaCall(operation, "", IsWrite: false), invoke, cancellationToken);
 
     private Task<bool> ReadAsync(
-        string operation,
         Func<IKafkaAdmin, Task> invoke,
-        CancellationToken cancellationToken
-    ) => ReadAsync(operation, admin => WithResultAsync(invoke(admin)), cancellationToken);
+        CancellationToken cancellationToken,
+        [CallerMemberName] string operation = ""
+    ) => ReadAsync(admin => WithResultAsync(invoke(admin)), cancellationToken, operation);
 
     private Task<T> WriteAsync<T>(
         string operation,

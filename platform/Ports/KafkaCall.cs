@@ -1,7 +1,7 @@
 namespace GitOpsKafka.Platform.Ports;
 
 /// <summary>Describes one call of an <see cref="IKafkaAdmin"/> to a decorator. Immutable.</summary>
-/// <param name="Operation">A fixed name for the method, such as <c>create-topic</c>.</param>
+/// <param name="Operation">The name of a write, such as <c>create-topic</c>, or the method of a read.</param>
 /// <param name="Target">
 /// The topic, user or broker that the call concerns. Empty if it concerns the whole cluster.
 /// </param>

@@ -80,7 +80,7 @@ public sealed class TenantConsoleTests(TenantConsole console, ITestOutputHelper 
 
     [SkippableTheory]
     [InlineData("")]
-    [InlineData("describe-(log-dirs|users|topics|groups)")]
+    [InlineData("(Describe|List)(LogDirs|Users|Topics|Groups)Async")]
     [InlineData(".*")]
     public async Task No_page_or_JSON_shows_anything_of_others(string failingOperations)
     {

@@ -62,7 +62,7 @@ public sealed class ConsumerLagPollerTests
 
             Assert.Equal("Empty", group.State);
             Assert.Equal(360, group.Seconds!.Value, tolerance: 0.1);
-            Assert.Equal(["describe-groups", "list-offsets"], kafka.Calls);
+            Assert.Equal([nameof(IKafkaAdmin.DescribeGroupsAsync), nameof(IKafkaAdmin.ListOffsetsAsync)], kafka.Calls);
         });
 
     [Fact]

@@ -141,7 +141,7 @@ public sealed class DynamicSettingsStepTests
                 Func<IKafkaAdmin, Task<T>> invoke,
                 CancellationToken cancellationToken
             ) =>
-                call.Operation == "describe-health"
+                call.Operation == nameof(IKafkaAdmin.DescribeHealthAsync)
                     ? Task.FromException<T>(new ServerApiException(isRejection: false, "broker 0 did not answer"))
                     : invoke(inner);
         }

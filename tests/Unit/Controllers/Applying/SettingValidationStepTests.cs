@@ -209,7 +209,9 @@ public sealed class SettingValidationStepTests
         ) =>
             call.Operation switch
             {
-                "validate-settings" when validate is not null => Task.FromException<T>(validate),
+                nameof(IKafkaAdmin.ValidateBrokerConfigAsync) when validate is not null => Task.FromException<T>(
+                    validate
+                ),
                 "alter-settings" when alter is not null => Task.FromException<T>(alter),
                 _ => invoke(inner),
             };

@@ -14,7 +14,7 @@ internal sealed class UnreachableListener(IKafkaAdmin inner) : DelegatingKafkaAd
         Func<IKafkaAdmin, Task<T>> invoke,
         CancellationToken cancellationToken
     ) =>
-        call.Operation == "probe-login"
+        call.Operation == nameof(IKafkaAdmin.ProbeLoginAsync)
             ? throw new ServerApiException(isRejection: false, "no response within 5 s")
             : invoke(inner);
 }

@@ -65,7 +65,16 @@ internal sealed class LaggingBroker(VirtualClock clock)
     /// <summary>Returns the broker that responds to a read.</summary>
     public IKafkaAdmin Route(ResourceKey cluster, KafkaCall read, IKafkaAdmin current)
     {
-        if (read.Operation is not ("describe-topics" or "describe-users" or "describe-quotas"))
+        if (
+            read.Operation
+            is not (
+                nameof(IKafkaAdmin.DescribeTopicsAsync)
+                or nameof(IKafkaAdmin.ListTopicsAsync)
+                or nameof(IKafkaAdmin.DescribeUsersAsync)
+                or nameof(IKafkaAdmin.ListUsersAsync)
+                or nameof(IKafkaAdmin.DescribeQuotasAsync)
+            )
+        )
             return current;
         LastMetadataReads[cluster.ToString()] = clock.Elapsed;
         if (!_isServing || _metadata?.Cluster != cluster || clock.Elapsed >= Until)
