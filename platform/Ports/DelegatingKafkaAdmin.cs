@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Ports;
 
@@ -63,7 +64,8 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             "alter-topic",
             name,
             admin => admin.AlterTopicConfigAsync(name, changes, cancellationToken),
-            cancellationToken
+            cancellationToken,
+            () => $"configure topic {name}: {KeysOf(changes)}"
         );
 
     public virtual Task IncreasePartitionsAsync(string name, int count, CancellationToken cancellationToken) =>
@@ -89,7 +91,8 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             "alter-settings",
             $"{broker}",
             admin => admin.AlterBrokerConfigAsync(broker, changes, cancellationToken),
-            cancellationToken
+            cancellationToken,
+            () => $"configure {(broker is null ? "all brokers" : $"broker {broker}")}: {KeysOf(changes)}"
         );
 
     public virtual Task ValidateTopicCreationAsync(
@@ -120,7 +123,8 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             "reload",
             $"{broker}",
             admin => admin.ReloadCertificatesAsync(broker, listener, cancellationToken),
-            cancellationToken
+            cancellationToken,
+            () => $"reload the certificates of broker {broker}"
         );
 
     public virtual Task<ImmutableArray<ReassignmentView>> ListReassignmentsAsync(CancellationToken cancellationToken) =>
@@ -129,7 +133,14 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     public virtual Task<ImmutableArray<PartitionError>> ReassignAsync(
         IReadOnlyCollection<PartitionPlacement> placements,
         CancellationToken cancellationToken
-    ) => WriteAsync("reassign", "", admin => admin.ReassignAsync(placements, cancellationToken), cancellationToken);
+    ) =>
+        WriteAsync(
+            "reassign",
+            "",
+            admin => admin.ReassignAsync(placements, cancellationToken),
+            cancellationToken,
+            () => $"reassign {string.Join(", ", placements.Select(placement => placement.Partition))}"
+        );
 
     public virtual Task<ImmutableArray<PartitionError>> CancelReassignmentsAsync(
         IReadOnlyCollection<PartitionId> partitions,
@@ -162,7 +173,11 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             "elect-leaders",
             "",
             admin => admin.ElectPreferredLeadersAsync(partitions, cancellationToken),
-            cancellationToken
+            cancellationToken,
+            () =>
+                partitions is null
+                    ? "elect all preferred leaders"
+                    : $"elect the preferred leaders of {string.Join(", ", partitions)}"
         );
 
     public virtual Task<ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirContents>>>> DescribeLogDirsAsync(
@@ -231,7 +246,10 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             "set-loggers",
             $"{node.Id}",
             admin => admin.SetLoggersAsync(node, levels, cancellationToken),
-            cancellationToken
+            cancellationToken,
+            () =>
+                $"set {Print.Count(levels.Count, "logger")} of node {node.Id} to "
+                + $"{string.Join(", ", levels.Values.Distinct())}"
         );
 
     public virtual Task<ImmutableArray<int>> RefreshRemovedControllersAsync(
@@ -322,7 +340,8 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             "remove-acls",
             user,
             admin => admin.RemoveAclsAsync(user, acls, cancellationToken),
-            cancellationToken
+            cancellationToken,
+            () => $"remove the ACLs of user {user}: {string.Join("; ", acls)}"
         );
 
     public virtual Task<ImmutableDictionary<QuotaEntity, QuotaLimits>> DescribeQuotasAsync(
@@ -330,7 +349,13 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     ) => ReadAsync(admin => admin.DescribeQuotasAsync(cancellationToken), cancellationToken);
 
     public virtual Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken) =>
-        WriteAsync("set-quota", "", admin => admin.SetQuotaAsync(entity, limits, cancellationToken), cancellationToken);
+        WriteAsync(
+            "set-quota",
+            "",
+            admin => admin.SetQuotaAsync(entity, limits, cancellationToken),
+            cancellationToken,
+            () => DescribeQuota(entity, limits)
+        );
 
     public virtual Task<ImmutableSortedDictionary<string, string>> DescribeGroupConfigAsync(
         string group,
@@ -434,15 +459,33 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         string operation,
         string target,
         Func<IKafkaAdmin, Task<T>> invoke,
-        CancellationToken cancellationToken
-    ) => CallAsync(new KafkaCall(operation, target, IsWrite: true), invoke, cancellationToken);
+        CancellationToken cancellationToken,
+        Func<string>? describe = null
+    ) => CallAsync(new KafkaCall(operation, target, IsWrite: true, describe), invoke, cancellationToken);
 
     private Task<bool> WriteAsync(
         string operation,
         string target,
         Func<IKafkaAdmin, Task> invoke,
-        CancellationToken cancellationToken
-    ) => WriteAsync(operation, target, admin => WithResultAsync(invoke(admin)), cancellationToken);
+        CancellationToken cancellationToken,
+        Func<string>? describe = null
+    ) => WriteAsync(operation, target, admin => WithResultAsync(invoke(admin)), cancellationToken, describe);
+
+    private static string KeysOf(IReadOnlyDictionary<string, string?> changes) =>
+        string.Join(
+            ", ",
+            changes
+                .OrderBy(change => change.Key, StringComparer.Ordinal)
+                .Select(change => $"{(change.Value is null ? "remove" : "set")} {change.Key}")
+        );
+
+    private static string DescribeQuota(QuotaEntity entity, QuotaLimits limits)
+    {
+        var clients = entity is { User.Value: { } user, ClientId: null } ? $"user {user}" : entity.Describe();
+        return limits == QuotaLimits.None
+            ? $"remove the quotas of {clients}"
+            : $"set the quotas of {clients} to {limits}";
+    }
 
     private static async Task<bool> WithResultAsync(Task call)
     {

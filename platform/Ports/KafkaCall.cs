@@ -6,7 +6,8 @@ namespace GitOpsKafka.Platform.Ports;
 /// The topic, user or broker that the call concerns. Empty if it concerns the whole cluster.
 /// </param>
 /// <param name="IsWrite">Whether the call modifies the cluster.</param>
-public sealed record KafkaCall(string Operation, string Target, bool IsWrite)
+/// <param name="Describe">Describes a write for the audit log, if its operation and its target do not suffice.</param>
+public sealed record KafkaCall(string Operation, string Target, bool IsWrite, Func<string>? Describe = null)
 {
     public override string ToString() => Target.Length == 0 ? Operation : $"{Operation} {Target}";
 }
