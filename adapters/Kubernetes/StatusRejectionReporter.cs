@@ -127,14 +127,9 @@ internal sealed class StatusRejectionReporter(
             _reportedAt.TryRemove(report);
     }
 
-    private sealed class ObservedKubernetes : DelegatingKubernetesApi
+    private sealed class ObservedKubernetes(IKubernetesApi inner, StatusRejectionReporter reporter)
+        : DelegatingKubernetesApi(inner)
     {
-        private readonly IKubernetesApi _inner;
-        private readonly StatusRejectionReporter _reporter;
-
-        public ObservedKubernetes(IKubernetesApi inner, StatusRejectionReporter reporter)
-            : base(inner) => (_inner, _reporter) = (inner, reporter);
-
         /// <remarks>The status of the reconciler's own source is stored in a ConfigMap.</remarks>
         public override Task<KubeObject> ApplyAsync(
             KubeObject desired,
@@ -142,9 +137,9 @@ internal sealed class StatusRejectionReporter(
             CancellationToken cancellationToken
         )
         {
-            var write = _inner.ApplyAsync(desired, options, cancellationToken);
+            var write = base.ApplyAsync(desired, options, cancellationToken);
             return options.FieldManager == MetadataKeys.StatusManager
-                ? _reporter.WatchAsync(write, desired, options.FieldManager, _inner, cancellationToken)
+                ? reporter.WatchAsync(write, desired, options.FieldManager, this, cancellationToken)
                 : write;
         }
 
@@ -154,10 +149,10 @@ internal sealed class StatusRejectionReporter(
             CancellationToken cancellationToken
         )
         {
-            var write = _inner.ApplyStatusAsync(desired, options, cancellationToken);
+            var write = base.ApplyStatusAsync(desired, options, cancellationToken);
             // kubectl describe finds an event by the UID, which a desired status may lack.
             var subject = options.Live ?? desired;
-            return _reporter.WatchAsync(write, subject, options.FieldManager, _inner, cancellationToken);
+            return reporter.WatchAsync(write, subject, options.FieldManager, this, cancellationToken);
         }
     }
 }
