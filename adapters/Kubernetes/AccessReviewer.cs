@@ -48,7 +48,7 @@ internal sealed class AccessReviewer(ApiClient client) : IAccessReviewer
         };
         var path = ApiPaths.Of(type, review.IsLocal ? @namespace : "");
         return client.SendAsync(
-            new ApiRequest("create", HttpMethod.Post, type, path) { Body = JsonSerializer.SerializeToUtf8Bytes(body) },
+            new ApiRequest("create", type, path) { Body = JsonSerializer.SerializeToUtf8Bytes(body) },
             response =>
                 JsonElement.Parse(response.OrThrow().Body).GetProperty("status").GetProperty("allowed").GetBoolean(),
             cancellationToken

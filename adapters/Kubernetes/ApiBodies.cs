@@ -65,7 +65,7 @@ internal static class ApiBodies
 
     /// <summary>Builds the DeleteOptions.</summary>
     /// <param name="orphanDependents">Whether to keep the objects that the deleted object owns.</param>
-    public static byte[] ForDelete(string? uid, bool orphanDependents = false, long? graceSeconds = null)
+    public static JsonObject ForDelete(string? uid, bool orphanDependents = false, long? graceSeconds = null)
     {
         var options = new JsonObject
         {
@@ -77,7 +77,7 @@ internal static class ApiBodies
             options["preconditions"] = new JsonObject { ["uid"] = uid };
         if (graceSeconds is not null)
             options["gracePeriodSeconds"] = graceSeconds;
-        return ToUtf8(options);
+        return options;
     }
 
     /// <summary>

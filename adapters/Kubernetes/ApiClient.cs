@@ -41,64 +41,70 @@ internal sealed class ApiClient(ApiServerTarget target, TimeSpan timeout, TimePr
 
     public long RequestCount => _meter.SentCount;
 
-    public async Task<T> SendAsync<T>(
-        ApiRequest request,
-        Func<ApiResponse, T> read,
-        CancellationToken cancellationToken
-    )
+    public Task<T> SendAsync<T>(ApiRequest request, Func<ApiResponse, T> read, CancellationToken cancellationToken)
     {
-        try
+        return TranslateAsync(request, SendAndReadAsync(), cancellationToken);
+
+        async Task<T> SendAndReadAsync()
         {
             using var response = await RetryAsync(
                 request,
                 credential => SendAndBufferAsync(request, credential, cancellationToken),
                 cancellationToken
             );
-            return read(
-                new ApiResponse(response.StatusCode, await response.Content.ReadAsByteArrayAsync(cancellationToken))
-            );
-        }
-        catch (Exception error) when (ApiFailures.IsNoResponse(error, cancellationToken))
-        {
-            throw RecordNoResponse(request, error);
+            var body = await response.Content.ReadAsByteArrayAsync(cancellationToken);
+            return read(new ApiResponse(response.StatusCode, body));
         }
     }
 
     /// <summary>Sends a request and completes when the response headers arrive. The caller reads the body.</summary>
-    public Task<HttpResponseMessage> OpenAsync(ApiRequest request, CancellationToken cancellationToken) =>
-        RetryAsync(request, credential => SendOnceAsync(request, credential, cancellationToken), cancellationToken);
+    /// <exception cref="KubernetesApiException">The server did not start the stream.</exception>
+    public async Task<HttpResponseMessage> OpenAsync(ApiRequest request, CancellationToken cancellationToken)
+    {
+        var response = await RetryAsync(
+            request,
+            credential => SendOnceAsync(request, credential, cancellationToken),
+            cancellationToken
+        );
+        var isUpgraded = response.StatusCode == HttpStatusCode.SwitchingProtocols;
+        if (request.WebSocketProtocol is null ? response.IsSuccessStatusCode : isUpgraded)
+            return response;
+
+        using (response)
+        {
+            await response.Content.LoadIntoBufferAsync(MaxResponseBytes, cancellationToken);
+            var body = await response.Content.ReadAsByteArrayAsync(cancellationToken);
+            throw new ApiResponse(response.StatusCode, body).ToException();
+        }
+    }
 
     /// <summary>Upgrades a request to a WebSocket, which the caller owns. It does not count as in flight.</summary>
     public async Task<WebSocket> OpenWebSocketAsync(ApiRequest request, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(timeout, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        var response = await TranslateAsync(request, OpenAsync(request, linked.Token), cancellationToken);
+        var connection = await TranslateAsync(
+            request,
+            response.Content.ReadAsStreamAsync(CancellationToken.None),
+            cancellationToken
+        );
+        return WebSocket.CreateFromStream(connection, isServer: false, request.WebSocketProtocol, KeepAlive);
+    }
+
+    /// <summary>Awaits one step of a request, and converts a missing response to an API exception.</summary>
+    /// <param name="cancellationToken">The caller's token, whose cancellation is not a failure.</param>
+    public async Task<T> TranslateAsync<T>(ApiRequest request, Task<T> step, CancellationToken cancellationToken)
+    {
         try
         {
-            var response = await OpenAsync(request, linked.Token);
-            if (response.StatusCode == HttpStatusCode.SwitchingProtocols)
-            {
-                var connection = await response.Content.ReadAsStreamAsync(CancellationToken.None);
-                return WebSocket.CreateFromStream(connection, isServer: false, request.WebSocketProtocol, KeepAlive);
-            }
-
-            using (response)
-            {
-                await response.Content.LoadIntoBufferAsync(MaxResponseBytes, linked.Token);
-                var body = await response.Content.ReadAsByteArrayAsync(linked.Token);
-                throw new ApiResponse(response.StatusCode, body).ToException();
-            }
+            return await step;
         }
         catch (Exception error) when (ApiFailures.IsNoResponse(error, cancellationToken))
         {
-            throw RecordNoResponse(request, error);
+            _meter.RecordResponse(request, default);
+            throw ApiFailures.NoResponse(request, error);
         }
-    }
-
-    public KubernetesApiException RecordNoResponse(ApiRequest request, Exception error)
-    {
-        _meter.RecordResponse(request, default);
-        return ApiFailures.NoResponse(request, error);
     }
 
     public void Dispose()

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
@@ -8,7 +9,7 @@ namespace GitOpsKafka.Adapters.Kubernetes;
 /// <summary>Describes one request to the API server. Immutable.</summary>
 /// <param name="Verb">The verb that Kubernetes uses in audit logs and RBAC, such as get, list, watch or patch.</param>
 /// <param name="Path">The path and query, relative to the server URL.</param>
-internal sealed record ApiRequest(string Verb, HttpMethod Method, ResourceType Type, string Path)
+internal sealed record ApiRequest(string Verb, ResourceType Type, string Path)
 {
     public const string Json = "application/json";
 
@@ -20,6 +21,16 @@ internal sealed record ApiRequest(string Verb, HttpMethod Method, ResourceType T
 
     /// <summary>The media type of a JSON patch (RFC 6902).</summary>
     public const string JsonPatch = "application/json-patch+json";
+
+    public HttpMethod Method =>
+        Verb switch
+        {
+            "get" or "list" or "watch" => HttpMethod.Get,
+            "create" or "post" => HttpMethod.Post,
+            "patch" => HttpMethod.Patch,
+            "delete" => HttpMethod.Delete,
+            _ => throw new UnreachableException(),
+        };
 
     public byte[]? Body { get; init; }
 

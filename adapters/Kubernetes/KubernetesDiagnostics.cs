@@ -26,7 +26,7 @@ internal sealed class KubernetesDiagnostics(ApiClient client, Func<PodPort, Canc
 
     public Task<string> GetVersionAsync(CancellationToken cancellationToken) =>
         client.SendAsync(
-            new ApiRequest("get", HttpMethod.Get, ServerVersion, "version"),
+            new ApiRequest("get", ServerVersion, "version"),
             response => JsonElement.Parse(response.OrThrow().Body).GetProperty("gitVersion").ToString(),
             cancellationToken
         );
@@ -51,7 +51,7 @@ internal sealed class KubernetesDiagnostics(ApiClient client, Func<PodPort, Canc
             kind = AccessReviews.Kind,
             spec = new { resourceAttributes = attributes },
         };
-        var request = new ApiRequest("create", HttpMethod.Post, AccessReviews, ApiPaths.Of(AccessReviews, ""))
+        var request = new ApiRequest("create", AccessReviews, ApiPaths.Of(AccessReviews, ""))
         {
             Body = JsonSerializer.SerializeToUtf8Bytes(review),
         };

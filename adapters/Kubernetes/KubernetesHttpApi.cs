@@ -76,11 +76,38 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         CancellationToken cancellationToken
     )
     {
-        for (var attempt = 1; ; attempt++)
+        var items = ImmutableArray.CreateBuilder<KubeObject>();
+        string? continueToken = null;
+        var attempt = 1;
+        while (true)
         {
-            var isLastAttempt = attempt == MaxListAttempts;
-            if (await TryListAsync(type, @namespace, labelSelector, isLastAttempt, cancellationToken) is { } list)
-                return list;
+            var query = "".WithQuery(
+                ("limit", $"{PageSize}"),
+                ("labelSelector", labelSelector),
+                ("continue", continueToken)
+            );
+            var mayExpire = continueToken is not null && attempt < MaxListAttempts;
+            var page = await RequestAsync(
+                type,
+                served => new ApiRequest("list", type, ApiPaths.Of(served, @namespace) + query),
+                response =>
+                    mayExpire && response.Status == HttpStatusCode.Gone
+                        ? null
+                        : ObjectPage.Read(type, response.OrThrow().Body),
+                cancellationToken
+            );
+            continueToken = page?.Continue;
+            if (page is null)
+            {
+                // The continue token has expired, so the list starts again.
+                items.Clear();
+                attempt++;
+                continue;
+            }
+
+            items.AddRange(page.Items);
+            if (page.Continue.Length == 0)
+                return new ObjectList(items.DrainToImmutable(), page.ResourceVersion);
         }
     }
 
@@ -94,30 +121,33 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
     {
         var duration = NextWatchDuration();
         var served = await _versions.ResolveAsync(type, cancellationToken);
-        var request = new ApiRequest(
-            "watch",
-            HttpMethod.Get,
-            type,
-            ApiPaths
-                .Of(served, @namespace)
-                .WithQuery(
-                    ("watch", "true"),
-                    ("allowWatchBookmarks", "true"),
-                    ("resourceVersion", resourceVersion),
-                    ("labelSelector", labelSelector),
-                    ("timeoutSeconds", $"{(int)duration.TotalSeconds}")
-                )
-        );
-        var deadline = new CancellationTokenSource(duration + WatchGracePeriod, _time);
-        await using var watch = new ApiWatch(_client, request, deadline, cancellationToken);
-        while (await _versions.InvalidateOnNotFoundAsync(type, watch.ReadAsync()) is { } change)
+        var path = ApiPaths
+            .Of(served, @namespace)
+            .WithQuery(
+                ("watch", "true"),
+                ("allowWatchBookmarks", "true"),
+                ("resourceVersion", resourceVersion),
+                ("labelSelector", labelSelector),
+                ("timeoutSeconds", $"{(int)duration.TotalSeconds}")
+            );
+        var request = new ApiRequest("watch", type, path);
+
+        using var deadline = new CancellationTokenSource(duration + WatchGracePeriod, _time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        using var response = await AwaitStepAsync(_client.OpenAsync(request, linked.Token));
+        var body = await AwaitStepAsync(response.Content.ReadAsStreamAsync(linked.Token));
+        await using var events = new WatchStream(type, body);
+        while (await AwaitStepAsync(events.ReadAsync(linked.Token)) is { } change)
             yield return change;
+
+        Task<T> AwaitStepAsync<T>(Task<T> step) =>
+            _versions.InvalidateOnNotFoundAsync(type, _client.TranslateAsync(request, step, cancellationToken));
     }
 
     public Task<KubeObject?> GetAsync(ObjectKey key, CancellationToken cancellationToken) =>
         RequestAsync(
             key.Type,
-            served => new ApiRequest("get", HttpMethod.Get, key.Type, ApiPaths.Of(key with { Type = served })),
+            served => new ApiRequest("get", key.Type, ApiPaths.Of(key with { Type = served })),
             response => response.IsNoSuchObject(key.Name) ? null : response.OrThrow().ToObject(key.Type),
             cancellationToken
         );
@@ -126,17 +156,7 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
     public Task<KubeObject> ApplyAsync(KubeObject desired, ApplyOptions options, CancellationToken cancellationToken)
     {
         if (options.IsResize)
-        {
-            var patch = ApiBodies.ToUtf8(desired.ToNode());
-            return SendPatchAsync(
-                desired.Key,
-                "/resize",
-                ApiRequest.MergePatch,
-                _ => patch,
-                options,
-                cancellationToken
-            );
-        }
+            return PatchAsync(desired.Key, desired.ToNode(), options, cancellationToken);
 
         if (options.IsMergePatch)
         {
@@ -161,30 +181,30 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
             : ApplyStatusOnceAsync(desired, options, cancellationToken);
 
     public Task<bool> DeleteAsync(ObjectKey key, string? uid, CancellationToken cancellationToken) =>
-        DeleteAsync(key, ApiBodies.ForDelete(uid, graceSeconds: PodPermit.GraceSecondsOf(key)), cancellationToken);
+        TryWriteAsync(
+            "delete",
+            key,
+            ApiBodies.ForDelete(uid, graceSeconds: PodPermit.GraceSecondsOf(key)),
+            cancellationToken
+        );
 
     public Task<bool> DeleteAndOrphanAsync(ObjectKey key, string uid, CancellationToken cancellationToken) =>
-        DeleteAsync(key, ApiBodies.ForDelete(uid, orphanDependents: true), cancellationToken);
+        TryWriteAsync("delete", key, ApiBodies.ForDelete(uid, orphanDependents: true), cancellationToken);
 
     public Task<bool> RemoveFinalizerAsync(KubeObject live, string finalizer, CancellationToken cancellationToken) =>
-        MergePatchAsync(live.Key, ApiBodies.ForFinalizerRemoval(live, finalizer), cancellationToken);
+        TryWriteAsync("patch", live.Key, ApiBodies.ForFinalizerRemoval(live, finalizer), cancellationToken);
 
     public Task<bool> SetMetadataAsync(
         KubeObject live,
         string field,
         JsonArray items,
         CancellationToken cancellationToken
-    ) => MergePatchAsync(live.Key, ApiBodies.ForMetadata(live, field, items), cancellationToken);
+    ) => TryWriteAsync("patch", live.Key, ApiBodies.ForMetadata(live, field, items), cancellationToken);
 
     public Task CreateAsync(KubeObject desired, CancellationToken cancellationToken) =>
         RequestAsync(
             desired.Key.Type,
-            served => new ApiRequest(
-                "create",
-                HttpMethod.Post,
-                desired.Key.Type,
-                ApiPaths.Of(served, desired.Key.Namespace)
-            )
+            served => new ApiRequest("create", desired.Key.Type, ApiPaths.Of(served, desired.Key.Namespace))
             {
                 Body = ApiBodies.ForObject(desired, served),
             },
@@ -200,10 +220,7 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
     {
         var pod = ApiPaths.Of(new ObjectKey(ResourceType.Pods, target.Namespace, target.Pod));
         var path = $"{pod}/portforward".WithQuery(("ports", $"{target.Port}"));
-        var request = new ApiRequest("get", HttpMethod.Get, ResourceType.Pods, path)
-        {
-            WebSocketProtocol = PodStream.Protocol,
-        };
+        var request = new ApiRequest("get", ResourceType.Pods, path) { WebSocketProtocol = PodStream.Protocol };
         return _client.OpenWebSocketAsync(request, cancellationToken);
     }
 
@@ -211,7 +228,7 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
     /// <param name="type">Names the request in errors and metrics.</param>
     internal Task<byte[]> PostAsync(ResourceType type, string path, byte[] body, CancellationToken cancellationToken) =>
         _client.SendAsync(
-            new ApiRequest("post", HttpMethod.Post, type, path) { Body = body },
+            new ApiRequest("post", type, path) { Body = body },
             response => response.OrThrow().Body,
             cancellationToken
         );
@@ -252,7 +269,15 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         JsonObject patch,
         ApplyOptions options,
         CancellationToken cancellationToken
-    ) => SendPatchAsync(key, "", ApiRequest.MergePatch, _ => ApiBodies.ToUtf8(patch), options, cancellationToken);
+    ) =>
+        SendPatchAsync(
+            key,
+            options.IsResize ? "/resize" : "",
+            ApiRequest.MergePatch,
+            _ => ApiBodies.ToUtf8(patch),
+            options,
+            cancellationToken
+        );
 
     /// <summary>Sends a JSON patch to the status subresource with the field manager of an apply.</summary>
     internal Task<KubeObject> PatchStatusAsync(
@@ -281,12 +306,7 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         );
         return RequestAsync(
             key.Type,
-            served => new ApiRequest(
-                "patch",
-                HttpMethod.Patch,
-                key.Type,
-                ApiPaths.Of(key with { Type = served }) + suffix
-            )
+            served => new ApiRequest("patch", key.Type, ApiPaths.Of(key with { Type = served }) + suffix)
             {
                 Body = isApply ? ApplyBody.Of(body(served)) : body(served),
                 MediaType = mediaType,
@@ -320,70 +340,22 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         );
     }
 
-    private Task<bool> DeleteAsync(ObjectKey key, byte[] body, CancellationToken cancellationToken) =>
-        RequestAsync(
-            key.Type,
-            served => new ApiRequest("delete", HttpMethod.Delete, key.Type, ApiPaths.Of(key with { Type = served }))
-            {
-                Body = body,
-            },
-            response => !response.IsNoSuchObject(key.Name) && response.OrThrow().IsSuccess,
-            cancellationToken
-        );
-
-    private Task<bool> MergePatchAsync(ObjectKey key, JsonObject patch, CancellationToken cancellationToken) =>
-        RequestAsync(
-            key.Type,
-            served => new ApiRequest("patch", HttpMethod.Patch, key.Type, ApiPaths.Of(key with { Type = served }))
-            {
-                Body = ApiBodies.ToUtf8(patch),
-                MediaType = ApiRequest.MergePatch,
-            },
-            response => !response.IsNoSuchObject(key.Name) && response.OrThrow().IsSuccess,
-            cancellationToken
-        );
-
-    /// <summary>Reads all pages of a list.</summary>
-    /// <returns>Null if the continue token expired and another attempt is allowed.</returns>
-    private async Task<ObjectList?> TryListAsync(
-        ResourceType type,
-        string? @namespace,
-        string? labelSelector,
-        bool isLastAttempt,
+    /// <param name="verb"><c>delete</c>, or <c>patch</c> for a merge patch.</param>
+    /// <returns>False if the object does not exist.</returns>
+    private Task<bool> TryWriteAsync(
+        string verb,
+        ObjectKey key,
+        JsonObject body,
         CancellationToken cancellationToken
-    )
-    {
-        var items = ImmutableArray.CreateBuilder<KubeObject>();
-        var continueToken = "";
-        while (true)
-        {
-            (string Name, string? Value)[] query =
-            [
-                ("limit", $"{PageSize}"),
-                ("labelSelector", labelSelector),
-                ("continue", continueToken.Length > 0 ? continueToken : null),
-            ];
-            var mayExpire = continueToken.Length > 0 && !isLastAttempt;
-            var page = await RequestAsync(
-                type,
-                served => new ApiRequest(
-                    "list",
-                    HttpMethod.Get,
-                    type,
-                    ApiPaths.Of(served, @namespace).WithQuery(query)
-                ),
-                response =>
-                    mayExpire && response.Status == HttpStatusCode.Gone
-                        ? null
-                        : ObjectPage.Read(type, response.OrThrow().Body),
-                cancellationToken
-            );
-            if (page is null)
-                return null;
-            items.AddRange(page.Items);
-            if (page.Continue.Length == 0)
-                return new ObjectList(items.DrainToImmutable(), page.ResourceVersion);
-            continueToken = page.Continue;
-        }
-    }
+    ) =>
+        RequestAsync(
+            key.Type,
+            served => new ApiRequest(verb, key.Type, ApiPaths.Of(key with { Type = served }))
+            {
+                Body = ApiBodies.ToUtf8(body),
+                MediaType = verb == "patch" ? ApiRequest.MergePatch : ApiRequest.Json,
+            },
+            response => !response.IsNoSuchObject(key.Name) && response.OrThrow().IsSuccess,
+            cancellationToken
+        );
 }

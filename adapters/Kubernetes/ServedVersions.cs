@@ -47,7 +47,7 @@ internal sealed class ServedVersions(ApiClient client)
         foreach (var candidate in ApiVersions.VersionsOf(type))
         {
             var isServed = await client.SendAsync(
-                new ApiRequest("get", HttpMethod.Get, type, $"apis/{candidate.ApiVersion}"),
+                new ApiRequest("get", type, $"apis/{candidate.ApiVersion}"),
                 response =>
                     response.Status != HttpStatusCode.NotFound
                     && JsonElement
