@@ -1,6 +1,8 @@
 using GitOpsKafka.Adapters.Kafka.External;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -17,7 +19,6 @@ internal sealed class KafkaEndpointResolver(IKubernetesApi kubernetes, KafkaAdmi
 {
     private const string TlsPrefix = "ssl://";
 
-    private readonly OperatorCredentials _credentials = new(kubernetes);
     private readonly ExternalClusterResolver _externalClusters = new(kubernetes, options);
 
     /// <summary>Returns the current endpoint of the cluster.</summary>
@@ -42,11 +43,13 @@ internal sealed class KafkaEndpointResolver(IKubernetesApi kubernetes, KafkaAdmi
         CancellationToken cancellationToken
     )
     {
+        var reader = new ServerResourceReader(kubernetes, cluster);
+        var live = await reader.FindAsync(cancellationToken);
         // Without the resource, the brokers can still be running.
-        var listener = ClusterRenderer.OperatorListener(await FindClusterAsync(cluster, cancellationToken) ?? new());
+        var listener = ClusterRenderer.OperatorListener(live is null ? new() : reader.Parse<KafkaCluster>(live));
         return new KafkaEndpoint(
             bootstrap ?? ClusterRenderer.BrokersAddress(cluster, listener.Port),
-            listener.UsesTls ? await _credentials.ReadAsync(cluster, cancellationToken) : null
+            listener.UsesTls ? await ReadCredentialsAsync(reader, cluster, cancellationToken) : null
         )
         {
             IsInternal = true,
@@ -59,35 +62,30 @@ internal sealed class KafkaEndpointResolver(IKubernetesApi kubernetes, KafkaAdmi
         CancellationToken cancellationToken
     )
     {
-        var live = await FindClusterAsync(cluster, cancellationToken)
-            ?? throw ConnectFailure(cluster, "the resource does not exist");
+        var reader = new ServerResourceReader(kubernetes, cluster);
+        var live = reader.Parse<KafkaCluster>(await reader.FindAsync(cancellationToken));
         if (
             live.Spec.Listeners.FirstOrDefault(listener => listener.Name == name)
             is not { Tls: false, Authentication: null }
         )
-            throw ConnectFailure(cluster, $"the cluster has no listener \"{name}\" without TLS and authentication");
+            throw reader.Failure($"the cluster has no listener \"{name}\" without TLS and authentication");
         return
             live.Status?.Listeners.FirstOrDefault(listener => listener.Name == name)?.BootstrapServers
                 is { Length: > 0 } servers
             ? new KafkaEndpoint(servers)
-            : throw ConnectFailure(cluster, $"listener \"{name}\" has no address yet");
+            : throw reader.Failure($"listener \"{name}\" has no address yet");
     }
 
-    private async Task<KafkaCluster?> FindClusterAsync(ResourceKey cluster, CancellationToken cancellationToken)
+    /// <summary>Reads the operator's client certificate from the Secret that the worker maintains.</summary>
+    private static async Task<KafkaCredentials> ReadCredentialsAsync(
+        ServerResourceReader reader,
+        ResourceKey cluster,
+        CancellationToken cancellationToken
+    )
     {
-        try
-        {
-            return await kubernetes.GetAsync(ResourceKinds.ObjectOf(cluster), cancellationToken) is { } live
-                ? ResourceJson.TryRead<KafkaCluster>(live.Json)
-                    ?? throw ConnectFailure(cluster, "the live resource does not match the schema of its kind")
-                : null;
-        }
-        catch (KubernetesApiException failure)
-        {
-            throw ConnectFailure(cluster, failure.Message, failure);
-        }
+        var name = CertificateSecrets.OperatorSecretName(cluster.Name);
+        var secret = await reader.FindSecretAsync(name, cancellationToken);
+        return (secret is null ? null : OperatorSecret.Read(secret))
+            ?? throw reader.Failure($"Secret {name} does not contain a client certificate yet");
     }
-
-    private static ServerApiException ConnectFailure(ResourceKey cluster, string reason, Exception? cause = null) =>
-        new(isRejection: false, $"connect to {cluster}: {reason}", cause);
 }

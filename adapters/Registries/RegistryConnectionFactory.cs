@@ -8,7 +8,6 @@ using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -31,69 +30,44 @@ internal sealed class RegistryConnectionFactory(
     /// </exception>
     public async Task<HttpClient> ConnectAsync(ResourceKey key, CancellationToken cancellationToken)
     {
-        try
+        var reader = new ServerResourceReader(kubernetes, key, ISchemaRegistry.Server);
+        var registry = reader.Parse<SchemaRegistry>(await reader.FindAsync(cancellationToken));
+        string? thumbprint = null;
+        if (registry.Spec.Tls is { } tls)
         {
-            var live = await kubernetes.GetAsync(ResourceKinds.ObjectOf(key), cancellationToken)
-                ?? throw ConnectFailure(key, "the resource does not exist");
-            var registry = ResourceJson.TryRead<SchemaRegistry>(live.Json)
-                ?? throw ConnectFailure(key, "the live resource does not match the schema of its kind");
-            var thumbprint = registry.Spec.Tls is { } tls
-                ? Certificate
-                    .ReadAllOrEmpty(await ReadSecretAsync(key, tls.SecretName, tls.Certificate, cancellationToken))
-                    .FirstOrDefault()
-                    ?.Thumbprint
-                : null;
-            return new HttpClient(CreateHandler(thumbprint))
+            var pem = SecretText.Read(await reader.FindSecretAsync(tls.SecretName, cancellationToken), tls.Certificate);
+            thumbprint = Certificate.ReadAllOrEmpty(pem).FirstOrDefault()?.Thumbprint;
+        }
+
+        return new HttpClient(CreateHandler(thumbprint))
+        {
+            BaseAddress = options.Registries.TryGetValue(key.ToString(), out var address)
+                ? new Uri(address)
+                : KarapaceRenderer.AddressOf(registry),
+            Timeout = options.Timeout,
+            DefaultRequestHeaders =
             {
-                BaseAddress = options.Registries.TryGetValue(key.ToString(), out var address)
-                    ? new Uri(address)
-                    : KarapaceRenderer.AddressOf(registry),
-                Timeout = options.Timeout,
-                DefaultRequestHeaders =
-                {
-                    Authorization = await CreateAuthorizationAsync(key, registry, cancellationToken),
-                },
-            };
-        }
-        catch (KubernetesApiException failure)
-        {
-            throw ConnectFailure(key, failure.Message, failure);
-        }
+                Authorization = await CreateAuthorizationAsync(reader, registry, cancellationToken),
+            },
+        };
     }
 
-    private async Task<AuthenticationHeaderValue?> CreateAuthorizationAsync(
-        ResourceKey key,
+    private static async Task<AuthenticationHeaderValue?> CreateAuthorizationAsync(
+        ServerResourceReader reader,
         SchemaRegistry registry,
         CancellationToken cancellationToken
     )
     {
         if (registry.Spec.Authentication?.Users?.SecretKeyRef is not { } users)
             return null;
-        return
-            RegistryUsers.FindAdmin(await ReadSecretAsync(key, users.Name, users.Key, cancellationToken)) is { } admin
-            ? new AuthenticationHeaderValue(
-                "Basic",
-                Convert.ToBase64String(Encoding.UTF8.GetBytes($"{admin.Name}:{admin.Password.Reveal()}"))
-            )
-            : throw ConnectFailure(
-                key,
+        var secret = await reader.FindSecretAsync(users.Name, cancellationToken);
+        var admin = RegistryUsers.FindAdmin(SecretText.Read(secret, users.Key))
+            ?? throw reader.Failure(
                 $"key {users.Key} of Secret {users.Name} has no user with the role {RegistryUsers.AdminRole}"
             );
+        var pair = Encoding.UTF8.GetBytes($"{admin.Name}:{admin.Password.Reveal()}");
+        return new AuthenticationHeaderValue("Basic", Convert.ToBase64String(pair));
     }
-
-    private async Task<string?> ReadSecretAsync(
-        ResourceKey key,
-        string secretName,
-        string secretKey,
-        CancellationToken cancellationToken
-    ) =>
-        SecretText.Read(
-            await kubernetes.GetAsync(
-                new ObjectKey(ResourceType.Secrets, key.Namespace, secretName),
-                cancellationToken
-            ),
-            secretKey
-        );
 
     private SocketsHttpHandler CreateHandler(string? thumbprint)
     {
@@ -104,7 +78,4 @@ internal sealed class RegistryConnectionFactory(
             thumbprint is not null && presented?.GetCertHashString(HashAlgorithmName.SHA256) == thumbprint;
         return handler;
     }
-
-    private static ServerApiException ConnectFailure(ResourceKey key, string reason, Exception? cause = null) =>
-        new(isRejection: false, $"connect to {key}: {reason}", cause) { Server = ISchemaRegistry.Server };
 }

@@ -30,7 +30,6 @@ internal sealed record Module(string Name, params string[] Uses)
             Parts =
             [
                 "adapters/Kafka/KafkaEndpointResolver.cs",
-                "adapters/Kafka/OperatorCredentials.cs",
                 "controllers/Migrations/Clusters/",
                 "queries/KafkaState/",
                 "queries/Sla/",

@@ -25,22 +25,11 @@ internal sealed class ExternalClusterResolver(IKubernetesApi kubernetes, KafkaAd
         CancellationToken cancellationToken
     )
     {
-        try
-        {
-            var live = await kubernetes.GetAsync(ResourceKinds.ObjectOf(key), cancellationToken)
-                ?? throw Failure(key, "the resource does not exist");
-            var cluster = ResourceJson.TryRead<ExternalKafkaCluster>(live.Json)
-                ?? throw Failure(key, "the live resource does not match the schema of its kind");
-            return (cluster, $"{live.Uid}/{live.Generation}/{cluster.PinnedId()}");
-        }
-        catch (KubernetesApiException failure)
-        {
-            throw Failure(key, failure.Message, failure);
-        }
+        var reader = new ServerResourceReader(kubernetes, key);
+        var live = await reader.FindAsync(cancellationToken);
+        var cluster = reader.Parse<ExternalKafkaCluster>(live);
+        return (cluster, $"{live.Uid}/{live.Generation}/{cluster.PinnedId()}");
     }
-
-    private static ServerApiException Failure(ResourceKey key, string reason, Exception? cause = null) =>
-        new(isRejection: false, $"connect to {key}: {reason}", cause);
 
     /// <summary>Returns null if the cluster has no pinned ID yet.</summary>
     public static ClusterPin? PinOf(ExternalKafkaCluster cluster) =>
