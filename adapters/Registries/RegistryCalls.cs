@@ -37,8 +37,12 @@ internal sealed class RegistryCalls(Func<CancellationToken, Task<HttpClient>> co
     public static string Truncate(string message) =>
         message.Length > MaxMessageLength ? $"{message[..MaxMessageLength]}…" : message;
 
-    public static ServerApiException Failure(bool isRejection, string message, Exception? cause = null) =>
-        new(isRejection, message, cause) { Server = ISchemaRegistry.Server };
+    public static ServerApiException Failure(
+        bool isRejection,
+        string message,
+        Exception? cause = null,
+        string? reason = null
+    ) => new(isRejection, message, cause) { Server = ISchemaRegistry.Server, Reason = reason };
 
     /// <inheritdoc cref="RequestAsync"/>
     public Task<JsonElement?> GetAsync(string operation, string path, CancellationToken cancellationToken) =>
@@ -49,14 +53,35 @@ internal sealed class RegistryCalls(Func<CancellationToken, Task<HttpClient>> co
     /// The entries; empty if the registry reports that the subject, version or schema does not exist.
     /// </returns>
     /// <inheritdoc cref="RequestAsync"/>
-    public async Task<IEnumerable<JsonElement>> ListAsync(
+    public Task<List<T>> ListAsync<T>(
         string operation,
         string path,
+        Func<JsonElement, T> read,
         CancellationToken cancellationToken
     ) =>
-        await GetAsync(operation, path, cancellationToken) is { } list
-            ? list.EnumerateArray()
-            : Enumerable.Empty<JsonElement>();
+        ReadAsync<List<T>>(operation, async () =>
+            await GetAsync(operation, path, cancellationToken) is { } list
+                ? [.. list.EnumerateArray().Select(read)]
+                : []
+        );
+
+    /// <summary>
+    /// Runs a read, and reports a response with an unexpected format as a failure. Such a server is not a supported
+    /// registry, so its contents are unknown.
+    /// </summary>
+    public static async Task<T> ReadAsync<T>(string operation, Func<Task<T>> read)
+    {
+        try
+        {
+            return await read();
+        }
+        catch (Exception failure)
+            when (failure is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
+        {
+            var message = $"{operation}: the response is not in the format of a schema registry: {failure.Message}";
+            throw Failure(isRejection: false, message, failure);
+        }
+    }
 
     /// <summary>Sends one request.</summary>
     /// <param name="operation">Describes the request in error messages.</param>
@@ -97,11 +122,8 @@ internal sealed class RegistryCalls(Func<CancellationToken, Task<HttpClient>> co
             )
         {
             _client = null;
-            throw new ServerApiException(isRejection: false, $"{operation}: {failure.Message}", failure)
-            {
-                Server = ISchemaRegistry.Server,
-                Reason = failure is OperationCanceledException ? TimeoutReason : null,
-            };
+            var reason = failure is OperationCanceledException ? TimeoutReason : null;
+            throw Failure(isRejection: false, $"{operation}: {failure.Message}", failure, reason);
         }
         catch (ServerApiException rejection) when (rejection is { IsRejection: true, Reason: null, Code: null })
         {

@@ -13,7 +13,7 @@ namespace GitOpsKafka.Adapters.Registries;
 /// <remarks>The client of Confluent.SchemaRegistry always follows redirects (decision 0037).</remarks>
 internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
 {
-    private readonly SchemaReferences _references = new(calls);
+    private readonly RegistryQueries _queries = new(calls);
 
     /// <summary>
     /// Makes it a rejection with this reason if the registry reports a subject as missing during its registration.
@@ -21,7 +21,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
     /// </summary>
     public string? HiddenSubjectReason { get; init; }
 
-    public IRegistryQueries Queries { get; } = new RegistryQueries(calls);
+    public IRegistryQueries Queries => _queries;
 
     public Task ProbeAsync(CancellationToken cancellationToken) => ListSubjectsAsync("?limit=1", cancellationToken);
 
@@ -34,7 +34,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
     /// level and the global level are NONE, the level is omitted, because the subject may only inherit it.
     /// </summary>
     public Task<Schema?> ReadLatestAsync(string subject, CancellationToken cancellationToken) =>
-        ReadAsync<Schema?>($"read subject {subject}", async () =>
+        RegistryCalls.ReadAsync<Schema?>($"read subject {subject}", async () =>
         {
             var path = $"{RegistryCalls.PathOf(subject)}/versions/latest";
             var response = await calls.GetAsync($"read subject {subject}", path, cancellationToken);
@@ -60,13 +60,14 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         Schema schema,
         SubjectView? previous,
         CancellationToken cancellationToken
-    ) => ReadAsync($"look up subject {schema.SubjectName}", async () =>
+    ) => RegistryCalls.ReadAsync($"look up subject {schema.SubjectName}", async () =>
         {
             var hash = schema.LookupHash();
-            ImmutableArray<int> versions =
-            [
-                .. (await ListVersionsAsync(schema.SubjectName, "", cancellationToken)).Order(),
-            ];
+            var versions = await _queries.ListVersionsAsync(
+                schema.SubjectName,
+                includeDeleted: false,
+                cancellationToken
+            );
             var registration = SchemaRegistration.None;
             if (
                 previous is { Registration.Version: > 0 }
@@ -91,14 +92,19 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
     public Task<RegistryView> DescribeAsync(
         IReadOnlyCollection<string> subjectsWithCompatibility,
         CancellationToken cancellationToken
-    ) => ReadAsync("read subjects", async () =>
+    ) => RegistryCalls.ReadAsync("read subjects", async () =>
         {
             var global = await GetGlobalCompatibilityAsync(cancellationToken);
             // Karapace includes deleted subjects in the list of latest schemas, so that list is filtered by this one.
             var activeSubjects = (await ListSubjectsAsync(cancellationToken)).ToHashSet<string?>(
                 StringComparer.Ordinal
             );
-            var latestSchemas = await calls.ListAsync("list schemas", "schemas?latestOnly=true", cancellationToken);
+            var latestSchemas = await calls.ListAsync(
+                "list schemas",
+                "schemas?latestOnly=true",
+                schema => schema,
+                cancellationToken
+            );
             var subjectLevels = await Task.WhenAll(
                 subjectsWithCompatibility.Select(async subject =>
                     KeyValuePair.Create(subject, await GetCompatibilityAsync(subject, cancellationToken))
@@ -120,22 +126,21 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         });
 
     public Task<RegistryView> FindAsync(Schema schema, CancellationToken cancellationToken) =>
-        ReadAsync($"look up subject {schema.SubjectName}", async () =>
+        RegistryCalls.ReadAsync($"look up subject {schema.SubjectName}", async () =>
         {
             var subject = schema.SubjectName;
-            var exists = (await ListVersionsAsync(subject, "", cancellationToken)).Any();
+            var exists =
+                (await _queries.ListVersionsAsync(subject, includeDeleted: false, cancellationToken)).Length > 0;
             var match = exists ? await LookUpAsync(schema, cancellationToken) : null;
             var subjects = ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal);
             // Include deleted versions, as the list of latest schemas does. Otherwise the two views would differ until
             // a newer version is registered.
-            return new RegistryView(
-                exists
-                    ? subjects.Add(
-                        subject,
-                        (await ListVersionsAsync(subject, "?deleted=true", cancellationToken)).Max()
-                    )
-                    : subjects
-            )
+            if (exists)
+            {
+                var versions = await _queries.ListVersionsAsync(subject, includeDeleted: true, cancellationToken);
+                subjects = subjects.Add(subject, versions.Max());
+            }
+            return new RegistryView(subjects)
             {
                 Levels = ImmutableDictionary<string, SchemaCompatibility?>.Empty.Add(
                     subject,
@@ -148,7 +153,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         });
 
     public Task<StoredSchema?> ReadSchemaAsync(int id, string subject, CancellationToken cancellationToken) =>
-        ReadAsync<StoredSchema?>($"read schema {id}", async () =>
+        RegistryCalls.ReadAsync<StoredSchema?>($"read schema {id}", async () =>
         {
             // Each context of Confluent Schema Registry has its own IDs.
             var context = HasContext(subject) ? $"&subject={Uri.EscapeDataString(subject)}" : "";
@@ -174,29 +179,26 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
     {
         var operation = $"read version {version} of subject {subject}";
         var path = $"{RegistryCalls.PathOf(subject)}/versions/{version}{query}";
-        return ReadAsync<int?>(operation, async () =>
+        return RegistryCalls.ReadAsync<int?>(operation, async () =>
             InContextOf(subject, await calls.GetAsync(operation, path, cancellationToken))?.GetProperty("id").GetInt32()
         );
     }
 
     public async Task RegisterAsync(Schema schema, CancellationToken cancellationToken)
     {
-        var (spec, missing) = await _references.ResolveAsync(schema.Spec, cancellationToken);
+        var (spec, missing) = await _queries.ResolveReferencesAsync(schema.Spec, cancellationToken);
         if (missing is not null)
             throw ISchemaRegistry.MissingReference(schema, missing);
         var operation = $"register the schema of subject {schema.SubjectName}";
         var path = $"{RegistryCalls.PathOf(schema.SubjectName)}/versions";
         if (await calls.RequestAsync(operation, HttpMethod.Post, path, BodyOf(spec), cancellationToken) is null)
         {
-            throw new ServerApiException(
+            throw RegistryCalls.Failure(
                 isRejection: HiddenSubjectReason is not null,
                 $"{operation}: the registry reported that the subject does not exist; "
-                    + "check that the admin user has access to it"
-            )
-            {
-                Server = ISchemaRegistry.Server,
-                Reason = HiddenSubjectReason,
-            };
+                    + "check that the admin user has access to it",
+                reason: HiddenSubjectReason
+            );
         }
     }
 
@@ -228,45 +230,23 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
         }
         catch (ServerApiException failure) when (failure.Code == RegistryCalls.ReferenceExists)
         {
-            var referrer = await ReadAsync($"list the schemas that reference subject {subject}", () =>
-                _references.FindLiveReferrerAsync(subject, cancellationToken)
-            );
+            var referrer = await _queries.FindLiveReferrerAsync(subject, cancellationToken);
             if (referrer is null)
                 return false;
 
             // This is not a rejection, because the same commit may be about to delete the other subject.
-            throw new ServerApiException(
+            throw RegistryCalls.Failure(
                 isRejection: false,
                 $"delete subject {subject}: subject {referrer} references it; delete that subject first, or restore "
                     + "the manifest",
-                failure
-            )
-            {
-                Server = ISchemaRegistry.Server,
-                Reason = ISchemaRegistry.SubjectReferenced,
-            };
+                failure,
+                ISchemaRegistry.SubjectReferenced
+            );
         }
     }
 
     private Task<List<string>> ListSubjectsAsync(string query, CancellationToken cancellationToken) =>
-        ReadAsync("list subjects", async () =>
-            (await calls.ListAsync("list subjects", $"subjects{query}", cancellationToken))
-                .Select(subject => subject.GetString() ?? "")
-                .ToList()
-        );
-
-    private async Task<IEnumerable<int>> ListVersionsAsync(
-        string subject,
-        string query,
-        CancellationToken cancellationToken
-    ) =>
-        (
-            await calls.ListAsync(
-                $"list versions of subject {subject}",
-                $"{RegistryCalls.PathOf(subject)}/versions{query}",
-                cancellationToken
-            )
-        ).Select(version => version.GetInt32());
+        calls.ListAsync("list subjects", $"subjects{query}", subject => subject.GetString() ?? "", cancellationToken);
 
     /// <summary>
     /// Finds the version that matches the schema. A schema that the registry rejects matches no version. The registry
@@ -274,7 +254,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
     /// </summary>
     private async Task<JsonElement?> LookUpAsync(Schema schema, CancellationToken cancellationToken)
     {
-        var (spec, missing) = await _references.ResolveAsync(schema.Spec, cancellationToken);
+        var (spec, missing) = await _queries.ResolveReferencesAsync(schema.Spec, cancellationToken);
         if (missing is not null)
             return null;
         try
@@ -295,7 +275,7 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
     }
 
     private Task<SchemaCompatibility?> GetGlobalCompatibilityAsync(CancellationToken cancellationToken) =>
-        ReadLevelAsync("read the global compatibility level", "config", cancellationToken);
+        _queries.ReadLevelAsync("read the global compatibility level", "config", cancellationToken);
 
     /// <summary>
     /// Returns whether a subject that reports the level NONE inherits another level. Apicurio Registry reports NONE
@@ -305,38 +285,15 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
     {
         var operation = $"read the effective compatibility level of subject {subject}";
         var path = $"config/{PathSegment.Of(subject)}?defaultToGlobal=true";
-        return await ReadLevelAsync(operation, path, cancellationToken) is not (null or SchemaCompatibility.None);
+        return await _queries.ReadLevelAsync(operation, path, cancellationToken)
+            is not (null or SchemaCompatibility.None);
     }
 
     /// <summary>Returns the level that the registry reports for the subject, or null if it reports none.</summary>
     private Task<SchemaCompatibility?> GetCompatibilityAsync(string subject, CancellationToken cancellationToken)
     {
         var operation = $"read the compatibility level of subject {subject}";
-        return ReadLevelAsync(operation, $"config/{PathSegment.Of(subject)}", cancellationToken);
-    }
-
-    private async Task<SchemaCompatibility?> ReadLevelAsync(
-        string operation,
-        string path,
-        CancellationToken cancellationToken
-    ) => await calls.GetAsync(operation, path, cancellationToken) is { } config ? LevelOf(config) : null;
-
-    /// <summary>
-    /// Runs a read, and reports a response with an unexpected format as a failure. Such a server is not a supported
-    /// registry, so its contents are unknown.
-    /// </summary>
-    internal static async Task<T> ReadAsync<T>(string operation, Func<Task<T>> read)
-    {
-        try
-        {
-            return await read();
-        }
-        catch (Exception failure)
-            when (failure is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
-        {
-            var message = $"{operation}: the response is not in the format of a schema registry: {failure.Message}";
-            throw RegistryCalls.Failure(isRejection: false, message, failure);
-        }
+        return _queries.ReadLevelAsync(operation, $"config/{PathSegment.Of(subject)}", cancellationToken);
     }
 
     /// <summary>
@@ -352,9 +309,6 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
             : version;
 
     private static bool HasContext(string subject) => subject.StartsWith(":.", StringComparison.Ordinal);
-
-    internal static SchemaCompatibility? LevelOf(JsonElement config) =>
-        Optional<SchemaCompatibility?>(config, "compatibilityLevel");
 
     internal static SchemaSpec SpecOf(JsonElement version) =>
         new()

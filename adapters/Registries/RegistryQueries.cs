@@ -9,8 +9,9 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Adapters.Registries;
 
 /// <summary>
-/// Previews changes with the routes that Confluent Schema Registry, Karapace and Apicurio Registry have in common.
-/// Karapace lacks the route that tests a schema against all versions. Thread-safe.
+/// Reads versions, levels and references, and previews changes, with the routes that Confluent Schema Registry,
+/// Karapace and Apicurio Registry have in common. Karapace lacks the route that tests a schema against all versions.
+/// Thread-safe.
 /// </summary>
 internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
 {
@@ -20,13 +21,12 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
         string subject,
         bool includeDeleted,
         CancellationToken cancellationToken
-    ) =>
-        await GetAsync<ImmutableArray<int>?>(
-            $"list versions of subject {subject}",
-            $"{RegistryCalls.PathOf(subject)}/versions{(includeDeleted ? "?deleted=true" : "")}",
-            json => json.EnumerateArray().Select(version => version.GetInt32()).Order().ToImmutableArray(),
-            cancellationToken
-        ) ?? [];
+    )
+    {
+        var operation = $"list versions of subject {subject}";
+        var path = $"{RegistryCalls.PathOf(subject)}/versions{(includeDeleted ? "?deleted=true" : "")}";
+        return [.. (await calls.ListAsync(operation, path, version => version.GetInt32(), cancellationToken)).Order()];
+    }
 
     public Task<SchemaSpec?> ReadVersionAsync(string subject, int version, CancellationToken cancellationToken) =>
         GetAsync(
@@ -39,17 +39,24 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
     /// <summary>Without the parameter, Apicurio Registry reports NONE for a subject that inherits its level.</summary>
     public async Task<SchemaCompatibility?> GetEffectiveLevelAsync(string subject, CancellationToken cancellationToken)
     {
-        return await ReadLevelAsync($"config/{PathSegment.Of(subject)}?defaultToGlobal=true")
-            ?? await ReadLevelAsync("config");
-
-        Task<SchemaCompatibility?> ReadLevelAsync(string path) =>
-            GetAsync(
-                $"read the compatibility level of subject {subject}",
-                path,
-                RegistryClient.LevelOf,
-                cancellationToken
-            );
+        var operation = $"read the compatibility level of subject {subject}";
+        var path = $"config/{PathSegment.Of(subject)}?defaultToGlobal=true";
+        return await ReadLevelAsync(operation, path, cancellationToken)
+            ?? await ReadLevelAsync(operation, "config", cancellationToken);
     }
+
+    /// <returns>Null if the registry reports no level.</returns>
+    public Task<SchemaCompatibility?> ReadLevelAsync(
+        string operation,
+        string path,
+        CancellationToken cancellationToken
+    ) =>
+        GetAsync(
+            operation,
+            path,
+            config => RegistryClient.Optional<SchemaCompatibility?>(config, "compatibilityLevel"),
+            cancellationToken
+        );
 
     public async Task<SchemaTest> TestAsync(
         string subject,
@@ -92,28 +99,61 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
     )
     {
         var operation = $"list the schemas that reference subject {subject}";
-        var ids = await GetAsync(
-            operation,
-            $"{PathOf(subject, version)}/referencedby",
-            json => json.EnumerateArray().Select(id => id.GetInt32()).ToList(),
-            cancellationToken
-        );
+        var path = $"{PathOf(subject, version)}/referencedby";
         var referrers = ImmutableArray.CreateBuilder<string?>();
-        foreach (var id in ids ?? [])
+        foreach (var id in await calls.ListAsync(operation, path, entry => entry.GetInt32(), cancellationToken))
         {
-            var subjects = await GetAsync(
+            var subjects = await calls.ListAsync(
                 operation,
                 $"schemas/ids/{id}/versions",
-                json => json.EnumerateArray().Select(entry => entry.GetProperty("subject").GetString()).ToList(),
+                entry => entry.GetProperty("subject").GetString(),
                 cancellationToken
             );
-            referrers.AddRange((subjects ?? []).DefaultIfEmpty());
+            referrers.AddRange(subjects.DefaultIfEmpty());
         }
-
         return referrers.ToImmutable();
     }
 
-    internal static string PathOf(string subject, int? version) =>
+    /// <summary>
+    /// Returns a subject that is not deleted and references a version of the subject, or null if there is none.
+    /// Karapace also counts soft-deleted schemas until they are deleted permanently, but a permanent deletion would
+    /// make the records with their ids unreadable.
+    /// </summary>
+    public async Task<string?> FindLiveReferrerAsync(string subject, CancellationToken cancellationToken)
+    {
+        foreach (var version in await ListVersionsAsync(subject, includeDeleted: false, cancellationToken))
+        {
+            var referrers = await ListReferrersAsync(subject, version, cancellationToken);
+            if (referrers.OfType<string>().FirstOrDefault() is { } referrer)
+                return referrer;
+        }
+        return null;
+    }
+
+    /// <summary>
+    /// Checks that the referenced versions exist. A reference without a version gets the latest one, so that a plan can
+    /// look up a schema whose referenced Schema is not live yet.
+    /// </summary>
+    /// <returns>The spec to send, and the first reference that is not registered, or null.</returns>
+    public async Task<(SchemaSpec Spec, SchemaReference? Missing)> ResolveReferencesAsync(
+        SchemaSpec spec,
+        CancellationToken cancellationToken
+    )
+    {
+        var references = new List<SchemaReference>();
+        foreach (var reference in spec.References)
+        {
+            var operation = $"look up the referenced subject {reference.Subject}";
+            var path = PathOf(reference.Subject, reference.Version);
+            if (await calls.GetAsync(operation, path, cancellationToken) is not { } found)
+                return (spec, reference);
+            references.Add(reference with { Version = reference.Version ?? found.GetProperty("version").GetInt32() });
+        }
+
+        return (spec with { References = references }, null);
+    }
+
+    private static string PathOf(string subject, int? version) =>
         $"{RegistryCalls.PathOf(subject)}/versions/{version?.ToString(CultureInfo.InvariantCulture) ?? "latest"}";
 
     private static SchemaTest ReadTest(JsonElement json)
@@ -136,5 +176,5 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
             : default;
 
     private static Task<T> ParseAsync<T>(string operation, JsonElement response, Func<JsonElement, T> read) =>
-        RegistryClient.ReadAsync(operation, () => Task.FromResult(read(response)));
+        RegistryCalls.ReadAsync(operation, () => Task.FromResult(read(response)));
 }
