@@ -38,9 +38,7 @@ internal sealed class DeliveryPipeline
             // The later filters decode the event, which must not happen before it has a slot.
             pipe.UseFilter(new ConcurrencyFilter());
             pipe.UseExecute(context => context.Delivery.Attempt = ++context.Attempts);
-            pipe.UseFilter(new TracingFilter());
-            pipe.UseFilter(new LoggingFilter(logger));
-            pipe.UseFilter(new MetricsFilter(metrics, time));
+            pipe.UseFilter(new TelemetryFilter(logger, metrics, time));
             pipe.UseExecuteAsync(context => handler(context.Delivery, context.Lost));
         });
 
@@ -54,7 +52,7 @@ internal sealed class DeliveryPipeline
         }
         catch (Exception) when (partition.Stopping.IsCancellationRequested)
         {
-            // The next owner of the partition receives the event. LoggingFilter has reported any failure.
+            // The next owner of the partition receives the event. TelemetryFilter has reported any failure.
             return false;
         }
     }
