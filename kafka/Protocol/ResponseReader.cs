@@ -96,6 +96,14 @@ internal ref struct ResponseReader
         return [.. values];
     }
 
+    public List<string> ReadStringArray()
+    {
+        var values = new List<string>();
+        for (var count = ReadArrayLength(); count > 0; count--)
+            values.Add(ReadString() ?? "");
+        return values;
+    }
+
     /// <summary>Reads an array of structures, and skips the tagged fields of each.</summary>
     public List<T> ReadArray<T>(FieldReader<T> read)
     {

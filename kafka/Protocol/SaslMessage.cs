@@ -36,9 +36,7 @@ internal static class SaslMessage
     {
         var response = new ResponseReader(bytes, isFlexible: false);
         var error = (ErrorCode)response.ReadInt16();
-        var mechanisms = new List<string>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-            mechanisms.Add(response.ReadString() ?? "");
+        var mechanisms = response.ReadStringArray();
         mechanisms.Sort(StringComparer.Ordinal);
         return (error, mechanisms);
     }

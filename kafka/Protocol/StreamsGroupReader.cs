@@ -15,10 +15,7 @@ internal static class StreamsGroupReader
         response.ReadInt32(); // group epoch
         response.ReadInt32(); // assignment epoch
         var sources = ReadSourceTopics(ref response);
-        var members = new List<GroupMember>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-            members.Add(ReadMember(ref response, sources));
-        return [.. members];
+        return [.. response.ReadArray((ref member) => ReadMember(ref member, sources))];
     }
 
     /// <summary>Reads the topology, and returns the topics that each subtopology reads.</summary>
@@ -31,10 +28,10 @@ internal static class StreamsGroupReader
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {
             var subtopology = response.ReadString() ?? "";
-            var topics = ReadStrings(ref response);
-            ReadStrings(ref response); // repartition sink topics
-            ReadInternalTopics(ref response); // changelog topics
-            topics.AddRange(ReadInternalTopics(ref response)); // repartition source topics
+            var topics = response.ReadStringArray();
+            response.ReadStringArray(); // repartition sink topics
+            response.ReadArray(ReadInternalTopic); // changelog topics
+            topics.AddRange(response.ReadArray(ReadInternalTopic)); // repartition source topics
             response.SkipTaggedFields();
             sources[subtopology] = topics;
         }
@@ -60,13 +57,12 @@ internal static class StreamsGroupReader
             response.SkipTaggedFields();
         }
 
-        SkipKeyValues(ref response); // client tags
-        SkipTaskOffsets(ref response); // offsets
-        SkipTaskOffsets(ref response); // end offsets
+        response.ReadArray(ReadKeyValue); // client tags
+        response.ReadArray(ReadTaskOffset); // offsets
+        response.ReadArray(ReadTaskOffset); // end offsets
         var partitions = ReadActivePartitions(ref response, sources);
         ReadActivePartitions(ref response, sources); // target assignment
         response.ReadByte(); // whether the member uses the classic protocol
-        response.SkipTaggedFields();
         return new GroupMember(id, instanceId, clientId, host, [.. partitions]);
     }
 
@@ -96,49 +92,20 @@ internal static class StreamsGroupReader
         return partitions;
     }
 
-    private static List<string> ReadInternalTopics(ref ResponseReader response)
+    private static string ReadInternalTopic(ref ResponseReader response)
     {
-        var topics = new List<string>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            topics.Add(response.ReadString() ?? "");
-            response.ReadInt32(); // partitions
-            response.ReadInt16(); // replication factor
-            SkipKeyValues(ref response); // configuration
-            response.SkipTaggedFields();
-        }
-
-        return topics;
+        var name = response.ReadString() ?? "";
+        response.ReadInt32(); // partitions
+        response.ReadInt16(); // replication factor
+        response.ReadArray(ReadKeyValue); // configuration
+        return name;
     }
 
-    private static List<string> ReadStrings(ref ResponseReader response)
-    {
-        var strings = new List<string>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-            strings.Add(response.ReadString() ?? "");
-        return strings;
-    }
+    private static (string? Key, string? Value) ReadKeyValue(ref ResponseReader response) =>
+        (response.ReadString(), response.ReadString());
 
-    private static void SkipKeyValues(ref ResponseReader response)
-    {
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            response.ReadUtf8();
-            response.ReadUtf8();
-            response.SkipTaggedFields();
-        }
-    }
-
-    private static void SkipTaskOffsets(ref ResponseReader response)
-    {
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            response.ReadUtf8(); // subtopology
-            response.ReadInt32(); // partition
-            response.ReadInt64(); // offset
-            response.SkipTaggedFields();
-        }
-    }
+    private static (string? Subtopology, int Partition, long Offset) ReadTaskOffset(ref ResponseReader response) =>
+        (response.ReadString(), response.ReadInt32(), response.ReadInt64());
 
     /// <summary>Reads the byte that precedes a nullable structure, which is -1 for null (KIP-893).</summary>
     private static bool IsPresent(ref ResponseReader response) => (sbyte)response.ReadByte() >= 0;
