@@ -38,11 +38,6 @@ public sealed partial class KafkaAdmin
             cancellationToken
         );
 
-    public Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindNextRecordsAsync(
-        IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
-        CancellationToken cancellationToken
-    ) => new NextRecordFinder(_metadata, _shortCalls).FindAsync(ranges, cancellationToken);
-
     public async Task<IReadOnlyDictionary<string, string>> DescribeTopicIdsAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken

@@ -16,7 +16,7 @@ namespace GitOpsKafka.Adapters.Kafka.Admin;
 /// concurrent calls for topics and users into shared requests (decisions 0028 and 0035).
 /// The broker may still apply a call that was canceled or timed out, so observe the state again afterward. Thread-safe.
 /// </summary>
-/// <remarks>An area that has state, such as a batcher, is a class. Each other area is a part of this class.</remarks>
+/// <remarks>An area that combines calls in batchers is a class. Each other area is a part of this class.</remarks>
 public sealed partial class KafkaAdmin : IKafkaAdmin, IDisposable
 {
     private readonly ClientSecurity _security;
@@ -35,7 +35,6 @@ public sealed partial class KafkaAdmin : IKafkaAdmin, IDisposable
     private readonly KafkaMetadata _metadata;
     private readonly KafkaTopics _topics;
     private readonly KafkaTopicWrites _topicWrites;
-    private readonly KafkaPlacement _placement;
     private readonly KafkaUserReader _userReader;
     private readonly KafkaUsers _users;
 
@@ -75,7 +74,6 @@ public sealed partial class KafkaAdmin : IKafkaAdmin, IDisposable
         _metadata = new KafkaMetadata(endpoint.Bootstrap, _shortCalls);
         _topics = new KafkaTopics(_metadata);
         _topicWrites = new KafkaTopicWrites(_controller, _metadata, timeout);
-        _placement = new KafkaPlacement(_metadata, _calls, DescribeClusterAsync, timeout);
         _userReader = new KafkaUserReader(_metadata);
         _users = new KafkaUsers(_metadata, _controller);
 
@@ -91,9 +89,6 @@ public sealed partial class KafkaAdmin : IKafkaAdmin, IDisposable
         {
             TokenSubject = _security.TokenSubject,
         };
-
-    public Task<KafkaPlacementView> DescribePlacementAsync(CancellationToken cancellationToken) =>
-        _placement.DescribePlacementAsync(cancellationToken);
 
     public Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
         IReadOnlyCollection<string>? names,
@@ -152,34 +147,6 @@ public sealed partial class KafkaAdmin : IKafkaAdmin, IDisposable
 
     public Task<bool> DeleteTopicAsync(string name, CancellationToken cancellationToken) =>
         _topicWrites.DeleteAsync(name, cancellationToken);
-
-    public Task<ImmutableArray<ReassignmentView>> ListReassignmentsAsync(CancellationToken cancellationToken) =>
-        _placement.ListReassignmentsAsync(cancellationToken);
-
-    public Task<ImmutableArray<PartitionError>> ReassignAsync(
-        IReadOnlyCollection<PartitionPlacement> placements,
-        CancellationToken cancellationToken
-    ) => _placement.ReassignAsync(placements, cancellationToken);
-
-    public Task<ImmutableArray<PartitionError>> CancelReassignmentsAsync(
-        IReadOnlyCollection<PartitionId> partitions,
-        CancellationToken cancellationToken
-    ) => _placement.CancelReassignmentsAsync(partitions, cancellationToken);
-
-    public Task<ImmutableArray<PartitionError>> MoveToLogDirsAsync(
-        int broker,
-        IReadOnlyDictionary<PartitionId, string> paths,
-        CancellationToken cancellationToken
-    ) => _placement.MoveToLogDirsAsync(broker, paths, cancellationToken);
-
-    public Task<ImmutableArray<PartitionError>> ElectPreferredLeadersAsync(
-        IReadOnlyCollection<PartitionId>? partitions,
-        CancellationToken cancellationToken
-    ) => _placement.ElectPreferredLeadersAsync(partitions, cancellationToken);
-
-    public Task<ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirContents>>>> DescribeLogDirsAsync(
-        CancellationToken cancellationToken
-    ) => _placement.DescribeLogDirsAsync(cancellationToken);
 
     public Task<QuorumView> DescribeQuorumAsync(CancellationToken cancellationToken) =>
         _controller.RequestAsync(QuorumMessage.Request, cancellationToken);

@@ -1,19 +1,17 @@
 using Confluent.Kafka;
 using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka.Admin;
 
-/// <summary>Implements <see cref="IKafkaGroups.FindNextRecordsAsync"/> with one fetch per leader. Thread-safe.</summary>
-internal sealed class NextRecordFinder(KafkaMetadata metadata, BrokerCalls calls)
+// Finds the next committed records of partitions with one fetch per leader.
+public sealed partial class KafkaAdmin
 {
     private const int MaxBytesPerLeader = 1024 * 1024;
 
-    public async Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindAsync(
+    public async Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindNextRecordsAsync(
         IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
         CancellationToken cancellationToken
     )
@@ -22,7 +20,7 @@ internal sealed class NextRecordFinder(KafkaMetadata metadata, BrokerCalls calls
         foreach (var led in (await LocateAsync(ranges, cancellationToken)).GroupBy(read => read.Partition.Leader!))
         {
             var request = FetchMessage.ByIdOrName([.. led], MaxBytesPerLeader);
-            var response = await new BrokerBatches(calls, led.Key).TrySendAsync(request, cancellationToken);
+            var response = await new BrokerBatches(_shortCalls, led.Key).TrySendAsync(request, cancellationToken);
             foreach (var read in led)
             {
                 var id = read.Partition.Id;
@@ -57,7 +55,7 @@ internal sealed class NextRecordFinder(KafkaMetadata metadata, BrokerCalls calls
     )
     {
         var topics = ranges.Keys.Select(partition => partition.Topic).ToHashSet(StringComparer.Ordinal);
-        var cluster = await metadata.RequestAsync(MetadataMessage.ForLeaders(topics), cancellationToken);
+        var cluster = await _metadata.RequestAsync(MetadataMessage.ForLeaders(topics), cancellationToken);
         var reads = new List<PartitionRead>();
         foreach (var (id, range) in ranges)
         {

@@ -3,18 +3,11 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka.Admin;
 
-/// <summary>Reassigns replicas, elects leaders and reads the current placement. Thread-safe.</summary>
-/// <param name="timeout">The timeout of one request.</param>
-internal sealed class KafkaPlacement(
-    KafkaMetadata metadata,
-    BrokerCalls calls,
-    Func<CancellationToken, Task<KafkaView>> describeCluster,
-    TimeSpan timeout
-) : IKafkaPlacement
+// Reassigns replicas, elects leaders and reads the current placement.
+public sealed partial class KafkaAdmin
 {
     /// <summary>
     /// The delay between metadata reads. Brokers receive a change shortly after the controllers commit it.
@@ -29,7 +22,6 @@ internal sealed class KafkaPlacement(
     /// </summary>
     private const int MaxPartitionsPerElection = 2_000;
 
-    private readonly ControllerCalls _controller = new(calls, describeCluster);
     private readonly ReassignmentTracker _reassignments = new();
 
     public async Task<KafkaPlacementView> DescribePlacementAsync(CancellationToken cancellationToken)
@@ -43,7 +35,7 @@ internal sealed class KafkaPlacement(
     }
 
     public Task<ImmutableArray<ReassignmentView>> ListReassignmentsAsync(CancellationToken cancellationToken) =>
-        _controller.RequestAsync(ReassignmentsMessage.Create(timeout / 2), cancellationToken);
+        _controller.RequestAsync(ReassignmentsMessage.Create(_controllerTimeout), cancellationToken);
 
     public async Task<ImmutableArray<PartitionError>> ReassignAsync(
         IReadOnlyCollection<PartitionPlacement> placements,
@@ -51,7 +43,10 @@ internal sealed class KafkaPlacement(
     )
     {
         _reassignments.Expect(placements);
-        var errors = await _controller.RequestAsync(ReassignMessage.Create(placements, timeout / 2), cancellationToken);
+        var errors = await _controller.RequestAsync(
+            ReassignMessage.Create(placements, _controllerTimeout),
+            cancellationToken
+        );
         _reassignments.Forget(errors.Select(error => error.Partition));
         return errors;
     }
@@ -62,7 +57,10 @@ internal sealed class KafkaPlacement(
     )
     {
         var moving = await ListReassignmentsAsync(cancellationToken);
-        var errors = await _controller.RequestAsync(ReassignMessage.Cancel(partitions, timeout / 2), cancellationToken);
+        var errors = await _controller.RequestAsync(
+            ReassignMessage.Cancel(partitions, _controllerTimeout),
+            cancellationToken
+        );
         _reassignments.ExpectReverted(
             moving
                 .IntersectBy(partitions, move => move.Partition)
@@ -77,9 +75,9 @@ internal sealed class KafkaPlacement(
         CancellationToken cancellationToken
     )
     {
-        var address = (await describeCluster(cancellationToken)).Brokers.FirstOrDefault(live => live.Id == broker)
+        var address = (await ListBrokersAsync(cancellationToken)).FirstOrDefault(live => live.Id == broker)
             ?? throw new ServerApiException(isRejection: false, $"move replicas: broker {broker} is not running");
-        return await calls.RequestAsync(address, AlterLogDirsMessage.Create(paths), cancellationToken);
+        return await _calls.RequestAsync(address, AlterLogDirsMessage.Create(paths), cancellationToken);
     }
 
     public async Task<ImmutableArray<PartitionError>> ElectPreferredLeadersAsync(
@@ -89,14 +87,14 @@ internal sealed class KafkaPlacement(
     {
         partitions ??=
         [
-            .. from topic in (await metadata.ReadAsync(topics: null, cancellationToken)).Topics
+            .. from topic in (await _metadata.ReadAsync(topics: null, cancellationToken)).Topics
             from partition in topic.Partitions
             select new PartitionId(topic.Name, partition.Id),
         ];
         var errors = new List<PartitionError>();
         foreach (var batch in partitions.Chunk(MaxPartitionsPerElection))
             errors.AddRange(
-                await _controller.RequestAsync(ElectLeadersMessage.Create(batch, timeout / 2), cancellationToken)
+                await _controller.RequestAsync(ElectLeadersMessage.Create(batch, _controllerTimeout), cancellationToken)
             );
         return [.. errors];
     }
@@ -104,8 +102,8 @@ internal sealed class KafkaPlacement(
     public async Task<ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirContents>>>> DescribeLogDirsAsync(
         CancellationToken cancellationToken
     ) =>
-        await calls.RequestEachAsync(
-            (await describeCluster(cancellationToken)).Brokers,
+        await _calls.RequestEachAsync(
+            await ListBrokersAsync(cancellationToken),
             LogDirsMessage.WithReplicas,
             cancellationToken
         );
@@ -117,7 +115,7 @@ internal sealed class KafkaPlacement(
     {
         for (var attempt = 1; ; attempt++)
         {
-            var clusterMetadata = await metadata.ReadAsync(topics: null, cancellationToken);
+            var clusterMetadata = await _metadata.ReadAsync(topics: null, cancellationToken);
             ImmutableArray<PartitionPlacement> partitions =
             [
                 .. from topic in clusterMetadata.Topics
