@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Simulation.Nodes;
 
 namespace GitOpsKafka.Simulation.Kubernetes;
 

@@ -69,6 +69,12 @@ internal sealed class WriteVerbs(
         return updated;
     }
 
+    /// <summary>Performs the update of a built-in controller, unless the object was deleted concurrently.</summary>
+    public void UpdateAsController(ObjectKey key, string manager, string subresource, Action<JsonObject> change) =>
+        ConcurrentDeletion.Ignore(() =>
+            Update(key, new WriteRequest(manager, subresource, SimulatedUser.Controllers), change)
+        );
+
     /// <summary>Performs the PUT or PATCH of a client, which can set preconditions and the managed fields.</summary>
     /// <param name="edit">Takes a copy of the whole live object, and returns the requested object.</param>
     public KubeObject Replace(ObjectKey key, WriteRequest request, Func<JsonObject, JsonObject> edit)

@@ -114,18 +114,16 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
 
     /// <summary>Changes only the Ready condition, as the node controller does.</summary>
     private void MarkNotReady(KubeObject pod) =>
-        ConcurrentDeletion.Ignore(() =>
-            api.Verbs.Update(pod.Key, new WriteRequest("node-controller", "status", SimulatedUser.Controllers), json =>
+        api.Verbs.UpdateAsController(pod.Key, "node-controller", "status", json =>
+        {
+            foreach (var condition in json.GetOrAddObject("status").ObjectsIn("conditions"))
             {
-                foreach (var condition in json.GetOrAddObject("status").ObjectsIn("conditions"))
-                {
-                    if (condition.Text("type") != "Ready" || condition.Text("status") != "True")
-                        continue;
-                    condition["status"] = "False";
-                    condition["lastTransitionTime"] = Timestamps.Format(clock.GetUtcNow());
-                }
-            })
-        );
+                if (condition.Text("type") != "Ready" || condition.Text("status") != "True")
+                    continue;
+                condition["status"] = "False";
+                condition["lastTransitionTime"] = Timestamps.Format(clock.GetUtcNow());
+            }
+        });
 
     private void MarkUnschedulable(KubeObject pod, string message)
     {
@@ -137,10 +135,8 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
             ["message"] = message,
             ["lastTransitionTime"] = Timestamps.Format(clock.GetUtcNow()),
         };
-        ConcurrentDeletion.Ignore(() =>
-            api.Verbs.Update(pod.Key, new WriteRequest("kube-scheduler", "status", SimulatedUser.Controllers), json =>
-                json.GetOrAddObject("status")["conditions"] = new JsonArray(condition.DeepClone())
-            )
+        api.Verbs.UpdateAsController(pod.Key, "kube-scheduler", "status", json =>
+            json.GetOrAddObject("status")["conditions"] = new JsonArray(condition.DeepClone())
         );
     }
 
@@ -184,31 +180,29 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
         var obstacle = HasRequestedResources(pod) ? null : FindResizeObstacle(pod);
         if (obstacle is not null && obstacle == pod.FindCondition(ResizePending)?.Reason)
             return;
-        ConcurrentDeletion.Ignore(() =>
-            api.Verbs.Update(pod.Key, new WriteRequest("kubelet", "status", SimulatedUser.Controllers), json =>
+        api.Verbs.UpdateAsController(pod.Key, "kubelet", "status", json =>
+        {
+            var status = json.GetOrAddObject("status");
+            var conditions = status["conditions"]!.AsArray();
+            conditions.RemoveAll(condition => (string?)condition!["type"] == ResizePending);
+            if (obstacle is not null)
             {
-                var status = json.GetOrAddObject("status");
-                var conditions = status["conditions"]!.AsArray();
-                conditions.RemoveAll(condition => (string?)condition!["type"] == ResizePending);
-                if (obstacle is not null)
-                {
-                    conditions.Add(
-                        new JsonObject
-                        {
-                            ["type"] = ResizePending,
-                            ["status"] = "True",
-                            ["reason"] = obstacle,
-                            ["message"] = "Node didn't have enough capacity",
-                        }
-                    );
-                    return;
-                }
+                conditions.Add(
+                    new JsonObject
+                    {
+                        ["type"] = ResizePending,
+                        ["status"] = "True",
+                        ["reason"] = obstacle,
+                        ["message"] = "Node didn't have enough capacity",
+                    }
+                );
+                return;
+            }
 
-                var containers = json.GetOrAddObject("spec").ObjectsIn("containers");
-                foreach (var (container, actual) in containers.Zip(status.ObjectsIn("containerStatuses")))
-                    actual["resources"] = container["resources"]?.DeepClone();
-            })
-        );
+            var containers = json.GetOrAddObject("spec").ObjectsIn("containers");
+            foreach (var (container, actual) in containers.Zip(status.ObjectsIn("containerStatuses")))
+                actual["resources"] = container["resources"]?.DeepClone();
+        });
     }
 
     private void Stop(KubeObject pod)
@@ -231,10 +225,8 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
 
         SetTimer(pod.Uid, timing.Start);
         var node = $"node-{(Pods.OrdinalOf(pod.Key.Name) ?? 0) % 3}";
-        ConcurrentDeletion.Ignore(() =>
-            api.Verbs.Update(pod.Key, new WriteRequest("kube-scheduler", "", SimulatedUser.Controllers), json =>
-                json.GetOrAddObject("spec")["nodeName"] = node
-            )
+        api.Verbs.UpdateAsController(pod.Key, "kube-scheduler", "", json =>
+            json.GetOrAddObject("spec")["nodeName"] = node
         );
         ReportStatus(pod, isReady: false, restarts: 0);
     }
@@ -274,27 +266,25 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
 
     /// <param name="isCrashLooping">Whether the containers failed to start and are waiting in CrashLoopBackOff.</param>
     private void ReportStatus(KubeObject pod, bool isReady, int restarts, bool isCrashLooping = false) =>
-        ConcurrentDeletion.Ignore(() =>
-            api.Verbs.Update(pod.Key, new WriteRequest("kubelet", "status", SimulatedUser.Controllers), json =>
-            {
-                var status = json.GetOrAddObject("status");
-                status["phase"] = "Running";
-                status.SetDefault("startTime", Timestamps.Format(clock.GetUtcNow()));
-                status["conditions"] = Conditions(status, isReady);
-                status["containerStatuses"] = ContainerStatuses(json, isReady, restarts, isCrashLooping);
-                if (isCrashLooping && CrashMessage is not null)
-                    status["containerStatuses"]![0]!["lastState"] = new JsonObject
+        api.Verbs.UpdateAsController(pod.Key, "kubelet", "status", json =>
+        {
+            var status = json.GetOrAddObject("status");
+            status["phase"] = "Running";
+            status.SetDefault("startTime", Timestamps.Format(clock.GetUtcNow()));
+            status["conditions"] = Conditions(status, isReady);
+            status["containerStatuses"] = ContainerStatuses(json, isReady, restarts, isCrashLooping);
+            if (isCrashLooping && CrashMessage is not null)
+                status["containerStatuses"]![0]!["lastState"] = new JsonObject
+                {
+                    ["terminated"] = new JsonObject
                     {
-                        ["terminated"] = new JsonObject
-                        {
-                            ["exitCode"] = 1,
-                            ["reason"] = "Error",
-                            ["message"] = CrashMessage,
-                        },
-                    };
-                AddMachineFacts(json, status);
-            })
-        );
+                        ["exitCode"] = 1,
+                        ["reason"] = "Error",
+                        ["message"] = CrashMessage,
+                    },
+                };
+            AddMachineFacts(json, status);
+        });
 
     /// <summary>Reports the address of the machine and the start of the containers, if the pod's Node exists.</summary>
     private void AddMachineFacts(JsonObject pod, JsonObject status)

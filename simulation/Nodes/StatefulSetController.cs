@@ -58,12 +58,10 @@ internal sealed class StatefulSetController(SimulatedKubernetes api)
                 .Store.List(ResourceType.Pods, statefulSet.Key.Namespace)
                 .Items.Where(pod => Pods.IsAdoptable(pod, statefulSet))
         )
-            ConcurrentDeletion.Ignore(() =>
-                api.Verbs.Update(pod.Key, ControllerRequest, json =>
-                    (json.GetOrAddObject("metadata")["ownerReferences"] ??= new JsonArray())
-                        .AsArray()
-                        .Add(Pods.OwnerReference(statefulSet))
-                )
+            api.Verbs.UpdateAsController(pod.Key, ControllerRequest.Manager, "", json =>
+                (json.GetOrAddObject("metadata")["ownerReferences"] ??= new JsonArray())
+                    .AsArray()
+                    .Add(Pods.OwnerReference(statefulSet))
             );
     }
 
@@ -189,10 +187,8 @@ internal sealed class StatefulSetController(SimulatedKubernetes api)
         PutCount(status, "updatedReplicas", updated);
         if (statefulSet.Status.Json is { } reported && JsonNode.DeepEquals(JsonObject.Create(reported), status))
             return;
-        ConcurrentDeletion.Ignore(() =>
-            api.Verbs.Update(statefulSet.Key, ControllerRequest with { Subresource = "status" }, json =>
-                json["status"] = status.DeepClone()
-            )
+        api.Verbs.UpdateAsController(statefulSet.Key, ControllerRequest.Manager, "status", json =>
+            json["status"] = status.DeepClone()
         );
     }
 

@@ -70,20 +70,18 @@ internal sealed class VolumeController(SimulatedKubernetes api, Kubelet kubelet,
     }
 
     private void Bind(KubeObject pvc, bool isResizing) =>
-        ConcurrentDeletion.Ignore(() =>
-            api.Verbs.Update(pvc.Key, new WriteRequest("storage-driver", "status", SimulatedUser.Controllers), json =>
-            {
-                var status = json.GetOrAddObject("status");
-                status["phase"] = "Bound";
-                status["accessModes"] = json.GetOrAddObject("spec")["accessModes"]?.DeepClone();
-                status.Remove("conditions");
-                if (isResizing)
-                    status["conditions"] = new JsonArray(new JsonObject { ["type"] = "Resizing", ["status"] = "True" });
-                else
-                    status["capacity"] = new JsonObject
-                    {
-                        ["storage"] = pvc.At("spec", "resources", "requests", "storage")?.GetString(),
-                    };
-            })
-        );
+        api.Verbs.UpdateAsController(pvc.Key, "storage-driver", "status", json =>
+        {
+            var status = json.GetOrAddObject("status");
+            status["phase"] = "Bound";
+            status["accessModes"] = json.GetOrAddObject("spec")["accessModes"]?.DeepClone();
+            status.Remove("conditions");
+            if (isResizing)
+                status["conditions"] = new JsonArray(new JsonObject { ["type"] = "Resizing", ["status"] = "True" });
+            else
+                status["capacity"] = new JsonObject
+                {
+                    ["storage"] = pvc.At("spec", "resources", "requests", "storage")?.GetString(),
+                };
+        });
 }

@@ -5,9 +5,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Sources;
 using GitOpsKafka.Simulation.Backups;
-using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Kubernetes.Kinds;
-using GitOpsKafka.Simulation.Nodes;
 
 namespace GitOpsKafka.Standalone.Demo.Serving;
 
@@ -16,7 +14,6 @@ internal sealed class DemoInfrastructure(ServedPlatform platform)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan CheckpointInterval = TimeSpan.FromMinutes(1);
-    private static readonly WriteRequest Request = new("cloud-controller", "status", SimulatedUser.Controllers);
 
     private static readonly JobReport NoRestore = new()
     {
@@ -53,10 +50,10 @@ internal sealed class DemoInfrastructure(ServedPlatform platform)
         var hasAddress = service.At("status", "loadBalancer", "ingress") is not null;
         if (hasAddress || service.At("spec", "type")?.ToString() != "LoadBalancer")
             return;
-        ConcurrentDeletion.Ignore(() => platform.Simulated.Verbs.Update(service.Key, Request, json =>
-            {
-                var address = new JsonObject { ["hostname"] = $"{service.Key.Name}.{service.Key.Namespace}.invalid" };
-                json.GetOrAddObject("status").GetOrAddObject("loadBalancer")["ingress"] = new JsonArray(address);
-            }));
+        platform.Simulated.Verbs.UpdateAsController(service.Key, "cloud-controller", "status", json =>
+        {
+            var address = new JsonObject { ["hostname"] = $"{service.Key.Name}.{service.Key.Namespace}.invalid" };
+            json.GetOrAddObject("status").GetOrAddObject("loadBalancer")["ingress"] = new JsonArray(address);
+        });
     }
 }

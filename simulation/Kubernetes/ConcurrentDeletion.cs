@@ -1,7 +1,7 @@
 using System.Net;
 using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Simulation.Nodes;
+namespace GitOpsKafka.Simulation.Kubernetes;
 
 /// <summary>
 /// Ignores NotFound for a write to an object that may be deleted concurrently. The next reconciliation observes the
