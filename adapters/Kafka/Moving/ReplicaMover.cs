@@ -48,7 +48,7 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
         if (_isIdle)
             return;
         _throttledTopics = null;
-        await Throttle.RemoveAsync(TopicNames(view), cancellationToken);
+        await Throttle.RemoveAsync(MoveThrottle.TopicsOf(view), cancellationToken);
         _isIdle = true;
     }
 
@@ -111,7 +111,7 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
                 cancellationToken
             );
         else
-            await Throttle.SetAsync(bytesPerSecond, TopicNames(view), moving, cancellationToken);
+            await Throttle.SetAsync(bytesPerSecond, MoveThrottle.TopicsOf(view), moving, cancellationToken);
         _throttledTopics = topics;
     }
 
@@ -129,7 +129,7 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
         if (!batch.Moves[0].Added.IsEmpty)
             await Throttle.SetAsync(
                 bytesPerSecond,
-                TopicNames(view),
+                MoveThrottle.TopicsOf(view),
                 [.. MoveThrottle.ToReassignments(batch)],
                 cancellationToken
             );
@@ -185,12 +185,9 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
 
     private async Task FinishAsync(KafkaPlacementView view, CancellationToken cancellationToken)
     {
-        await Throttle.RemoveAsync(TopicNames(view), cancellationToken);
+        await Throttle.RemoveAsync(MoveThrottle.TopicsOf(view), cancellationToken);
         // Errors are ignored, because Kafka elects the preferred leaders itself every few minutes
         // (auto.leader.rebalance.enable).
         await kafka.ElectPreferredLeadersAsync(null, cancellationToken);
     }
-
-    private static ImmutableArray<string> TopicNames(KafkaPlacementView view) =>
-        [.. view.Partitions.Select(placement => placement.Partition.Topic).Distinct(StringComparer.Ordinal)];
 }

@@ -54,14 +54,7 @@ public sealed class ReplicaThrottle(IKafkaAdmin kafka)
         CancellationToken cancellationToken
     ) =>
         placement.Reassignments.IsEmpty && policy.ReplacementBytesPerSecond is null
-            ? RemoveAsync(
-                [
-                    .. placement
-                        .Partitions.Select(partition => partition.Partition.Topic)
-                        .Distinct(StringComparer.Ordinal),
-                ],
-                cancellationToken
-            )
+            ? RemoveAsync(MoveThrottle.TopicsOf(placement), cancellationToken)
             : SetThrottledReplicasAsync([topic], [], cancellationToken);
 
     /// <summary>Changes the rate of some brokers, and keeps the throttled replicas.</summary>
