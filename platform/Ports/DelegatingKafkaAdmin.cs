@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Ports;
 
@@ -12,36 +14,32 @@ namespace GitOpsKafka.Platform.Ports;
 public abstract class DelegatingKafkaAdmin : IKafkaAdmin
 {
     public virtual Task<KafkaView> DescribeClusterAsync(CancellationToken cancellationToken) =>
-        ReadAsync("describe-cluster", admin => admin.DescribeClusterAsync(cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.DescribeClusterAsync(cancellationToken), cancellationToken);
 
     public virtual Task<KafkaHealthView> DescribeHealthAsync(bool hasQuorum, CancellationToken cancellationToken) =>
-        ReadAsync(
-            "describe-health",
-            admin => admin.DescribeHealthAsync(hasQuorum, cancellationToken),
-            cancellationToken
-        );
+        ReadAsync(admin => admin.DescribeHealthAsync(hasQuorum, cancellationToken), cancellationToken);
 
     public virtual Task<KafkaPlacementView> DescribePlacementAsync(CancellationToken cancellationToken) =>
-        ReadAsync("describe-placement", admin => admin.DescribePlacementAsync(cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.DescribePlacementAsync(cancellationToken), cancellationToken);
 
     public virtual Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
         IReadOnlyCollection<string>? names,
         CancellationToken cancellationToken
-    ) => ReadAsync("describe-topics", admin => admin.DescribeTopicsAsync(names, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.DescribeTopicsAsync(names, cancellationToken), cancellationToken);
 
     public virtual Task<TopicListing> ListTopicsAsync(CancellationToken cancellationToken) =>
-        ReadAsync("describe-topics", admin => admin.ListTopicsAsync(cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.ListTopicsAsync(cancellationToken), cancellationToken);
 
     public virtual Task<IReadOnlyList<PartitionId>> ListPartitionsAsync(
         NameSelection topics,
         CancellationToken cancellationToken
-    ) => ReadAsync("list-partitions", admin => admin.ListPartitionsAsync(topics, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.ListPartitionsAsync(topics, cancellationToken), cancellationToken);
 
     public virtual Task<UserListing> ListUsersAsync(string? name, CancellationToken cancellationToken) =>
-        ReadAsync("describe-users", admin => admin.ListUsersAsync(name, cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.ListUsersAsync(name, cancellationToken), cancellationToken);
 
     public virtual Task<bool> HasBrokerConfigAsync(string name, CancellationToken cancellationToken) =>
-        ReadAsync("describe-settings", admin => admin.HasBrokerConfigAsync(name, cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.HasBrokerConfigAsync(name, cancellationToken), cancellationToken);
 
     public virtual Task CreateTopicAsync(
         string name,
@@ -66,7 +64,8 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             "alter-topic",
             name,
             admin => admin.AlterTopicConfigAsync(name, changes, cancellationToken),
-            cancellationToken
+            cancellationToken,
+            () => $"configure topic {name}: {KeysOf(changes)}"
         );
 
     public virtual Task IncreasePartitionsAsync(string name, int count, CancellationToken cancellationToken) =>
@@ -81,7 +80,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         WriteAsync("delete-topic", name, admin => admin.DeleteTopicAsync(name, cancellationToken), cancellationToken);
 
     public virtual Task<ClusterSettingsView> DescribeBrokerConfigsAsync(CancellationToken cancellationToken) =>
-        ReadAsync("describe-settings", admin => admin.DescribeBrokerConfigsAsync(cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.DescribeBrokerConfigsAsync(cancellationToken), cancellationToken);
 
     public virtual Task AlterBrokerConfigAsync(
         int? broker,
@@ -92,7 +91,8 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             "alter-settings",
             $"{broker}",
             admin => admin.AlterBrokerConfigAsync(broker, changes, cancellationToken),
-            cancellationToken
+            cancellationToken,
+            () => $"configure {(broker is null ? "all brokers" : $"broker {broker}")}: {KeysOf(changes)}"
         );
 
     public virtual Task ValidateTopicCreationAsync(
@@ -103,7 +103,6 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         CancellationToken cancellationToken
     ) =>
         ReadAsync(
-            "validate-creation",
             admin => admin.ValidateTopicCreationAsync(name, partitions, replicationFactor, config, cancellationToken),
             cancellationToken
         );
@@ -112,38 +111,36 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         string name,
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "validate-topic",
-            admin => admin.ValidateTopicConfigAsync(name, changes, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.ValidateTopicConfigAsync(name, changes, cancellationToken), cancellationToken);
 
     public virtual Task ValidateBrokerConfigAsync(
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "validate-settings",
-            admin => admin.ValidateBrokerConfigAsync(changes, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.ValidateBrokerConfigAsync(changes, cancellationToken), cancellationToken);
 
     public virtual Task ReloadCertificatesAsync(int broker, string listener, CancellationToken cancellationToken) =>
         WriteAsync(
             "reload",
             $"{broker}",
             admin => admin.ReloadCertificatesAsync(broker, listener, cancellationToken),
-            cancellationToken
+            cancellationToken,
+            () => $"reload the certificates of broker {broker}"
         );
 
     public virtual Task<ImmutableArray<ReassignmentView>> ListReassignmentsAsync(CancellationToken cancellationToken) =>
-        ReadAsync("list-reassignments", admin => admin.ListReassignmentsAsync(cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.ListReassignmentsAsync(cancellationToken), cancellationToken);
 
     public virtual Task<ImmutableArray<PartitionError>> ReassignAsync(
         IReadOnlyCollection<PartitionPlacement> placements,
         CancellationToken cancellationToken
-    ) => WriteAsync("reassign", "", admin => admin.ReassignAsync(placements, cancellationToken), cancellationToken);
+    ) =>
+        WriteAsync(
+            "reassign",
+            "",
+            admin => admin.ReassignAsync(placements, cancellationToken),
+            cancellationToken,
+            () => $"reassign {string.Join(", ", placements.Select(placement => placement.Partition))}"
+        );
 
     public virtual Task<ImmutableArray<PartitionError>> CancelReassignmentsAsync(
         IReadOnlyCollection<PartitionId> partitions,
@@ -176,21 +173,30 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             "elect-leaders",
             "",
             admin => admin.ElectPreferredLeadersAsync(partitions, cancellationToken),
-            cancellationToken
+            cancellationToken,
+            () =>
+                partitions is null
+                    ? "elect all preferred leaders"
+                    : $"elect the preferred leaders of {string.Join(", ", partitions)}"
         );
 
     public virtual Task<ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirContents>>>> DescribeLogDirsAsync(
         CancellationToken cancellationToken
-    ) => ReadAsync("describe-log-dirs", admin => admin.DescribeLogDirsAsync(cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.DescribeLogDirsAsync(cancellationToken), cancellationToken);
 
     public virtual Task<QuorumView> DescribeQuorumAsync(CancellationToken cancellationToken) =>
-        ReadAsync("describe-quorum", admin => admin.DescribeQuorumAsync(cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.DescribeQuorumAsync(cancellationToken), cancellationToken);
 
-    public virtual Task AddVoterAsync(string clusterId, NewVoter voter, CancellationToken cancellationToken) =>
+    public virtual Task AddVoterAsync(
+        string clusterId,
+        NewVoter voter,
+        QuorumAddress? direct,
+        CancellationToken cancellationToken
+    ) =>
         WriteAsync(
             "add-voter",
             $"{voter.Id}",
-            admin => admin.AddVoterAsync(clusterId, voter, cancellationToken),
+            admin => admin.AddVoterAsync(clusterId, voter, direct, cancellationToken),
             cancellationToken
         );
 
@@ -198,59 +204,25 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         string clusterId,
         int id,
         DirectoryId directory,
+        QuorumAddress? direct,
         CancellationToken cancellationToken
     ) =>
         WriteAsync(
             "remove-voter",
             $"{id}",
-            admin => admin.RemoveVoterAsync(clusterId, id, directory, cancellationToken),
+            admin => admin.RemoveVoterAsync(clusterId, id, directory, direct, cancellationToken),
             cancellationToken
         );
 
     public virtual Task<QuorumView> DescribeControllersAsync(
         ImmutableArray<BrokerView> controllers,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "describe-controllers",
-            admin => admin.DescribeControllersAsync(controllers, cancellationToken),
-            cancellationToken
-        );
-
-    public virtual Task AddVoterDirectlyAsync(
-        QuorumAddress quorum,
-        NewVoter voter,
-        CancellationToken cancellationToken
-    ) =>
-        WriteAsync(
-            "add-voter",
-            $"{voter.Id}",
-            admin => admin.AddVoterDirectlyAsync(quorum, voter, cancellationToken),
-            cancellationToken
-        );
-
-    public virtual Task RemoveVoterDirectlyAsync(
-        QuorumAddress quorum,
-        int id,
-        DirectoryId directory,
-        CancellationToken cancellationToken
-    ) =>
-        WriteAsync(
-            "remove-voter",
-            $"{id}",
-            admin => admin.RemoveVoterDirectlyAsync(quorum, id, directory, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.DescribeControllersAsync(controllers, cancellationToken), cancellationToken);
 
     public virtual Task<ZooKeeperView> DescribeZooKeeperAsync(
         ZooKeeperAddress address,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "describe-zookeeper",
-            admin => admin.DescribeZooKeeperAsync(address, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.DescribeZooKeeperAsync(address, cancellationToken), cancellationToken);
 
     public virtual Task ReleaseZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
         WriteAsync(
@@ -263,7 +235,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     public virtual Task<ImmutableSortedDictionary<string, string>> DescribeLoggersAsync(
         BrokerView node,
         CancellationToken cancellationToken
-    ) => ReadAsync("describe-loggers", admin => admin.DescribeLoggersAsync(node, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.DescribeLoggersAsync(node, cancellationToken), cancellationToken);
 
     public virtual Task SetLoggersAsync(
         BrokerView node,
@@ -274,7 +246,10 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             "set-loggers",
             $"{node.Id}",
             admin => admin.SetLoggersAsync(node, levels, cancellationToken),
-            cancellationToken
+            cancellationToken,
+            () =>
+                $"set {Print.Count(levels.Count, "logger")} of node {node.Id} to "
+                + $"{string.Join(", ", levels.Values.Distinct())}"
         );
 
     public virtual Task<ImmutableArray<int>> RefreshRemovedControllersAsync(
@@ -297,7 +272,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         );
 
     public virtual Task<FeaturesView> DescribeFeaturesAsync(CancellationToken cancellationToken) =>
-        ReadAsync("describe-features", admin => admin.DescribeFeaturesAsync(cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.DescribeFeaturesAsync(cancellationToken), cancellationToken);
 
     public virtual Task UpgradeFeaturesAsync(
         IReadOnlyDictionary<string, int> levels,
@@ -305,11 +280,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         CancellationToken cancellationToken
     ) =>
         validateOnly
-            ? ReadAsync(
-                "try-features",
-                admin => admin.UpgradeFeaturesAsync(levels, validateOnly, cancellationToken),
-                cancellationToken
-            )
+            ? ReadAsync(admin => admin.UpgradeFeaturesAsync(levels, validateOnly, cancellationToken), cancellationToken)
             : WriteAsync(
                 "raise-features",
                 "",
@@ -320,24 +291,18 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     public virtual Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
         string? name,
         CancellationToken cancellationToken
-    ) => ReadAsync("describe-users", admin => admin.DescribeUsersAsync(name, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.DescribeUsersAsync(name, cancellationToken), cancellationToken);
 
     public virtual Task<Observed<LoginResult>> ProbeLoginAsync(
         ResolvedConnection listener,
         SaslSettings.UserPassword login,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync("probe-login", admin => admin.ProbeLoginAsync(listener, login, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.ProbeLoginAsync(listener, login, cancellationToken), cancellationToken);
 
     public virtual Task<ImmutableSortedDictionary<int, BrokerUserView>> DescribeUserPerBrokerAsync(
         string name,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "describe-user-per-broker",
-            admin => admin.DescribeUserPerBrokerAsync(name, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.DescribeUserPerBrokerAsync(name, cancellationToken), cancellationToken);
 
     public virtual Task SetPasswordAsync(
         string user,
@@ -375,25 +340,27 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             "remove-acls",
             user,
             admin => admin.RemoveAclsAsync(user, acls, cancellationToken),
-            cancellationToken
+            cancellationToken,
+            () => $"remove the ACLs of user {user}: {string.Join("; ", acls)}"
         );
 
     public virtual Task<ImmutableDictionary<QuotaEntity, QuotaLimits>> DescribeQuotasAsync(
         CancellationToken cancellationToken
-    ) => ReadAsync("describe-quotas", admin => admin.DescribeQuotasAsync(cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.DescribeQuotasAsync(cancellationToken), cancellationToken);
 
     public virtual Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken) =>
-        WriteAsync("set-quota", "", admin => admin.SetQuotaAsync(entity, limits, cancellationToken), cancellationToken);
+        WriteAsync(
+            "set-quota",
+            "",
+            admin => admin.SetQuotaAsync(entity, limits, cancellationToken),
+            cancellationToken,
+            () => DescribeQuota(entity, limits)
+        );
 
     public virtual Task<ImmutableSortedDictionary<string, string>> DescribeGroupConfigAsync(
         string group,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "describe-group-config",
-            admin => admin.DescribeGroupConfigAsync(group, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.DescribeGroupConfigAsync(group, cancellationToken), cancellationToken);
 
     public virtual Task AlterGroupConfigAsync(
         string group,
@@ -411,23 +378,14 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         string group,
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "validate-group-config",
-            admin => admin.ValidateGroupConfigAsync(group, changes, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.ValidateGroupConfigAsync(group, changes, cancellationToken), cancellationToken);
 
     public virtual Task<GroupPosition> DescribeGroupPositionAsync(
         string group,
         bool isShareGroup,
         CancellationToken cancellationToken
     ) =>
-        ReadAsync(
-            "describe-group-position",
-            admin => admin.DescribeGroupPositionAsync(group, isShareGroup, cancellationToken),
-            cancellationToken
-        );
+        ReadAsync(admin => admin.DescribeGroupPositionAsync(group, isShareGroup, cancellationToken), cancellationToken);
 
     public virtual Task<bool> TrySetGroupOffsetsAsync(
         string group,
@@ -445,51 +403,36 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     public virtual Task<ConsumerGroupsView> DescribeGroupsAsync(
         NameSelection groups,
         CancellationToken cancellationToken
-    ) => ReadAsync("describe-groups", admin => admin.DescribeGroupsAsync(groups, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.DescribeGroupsAsync(groups, cancellationToken), cancellationToken);
 
     public virtual Task<IReadOnlyDictionary<PartitionId, Observed<OffsetRange>>> ListOffsetsAsync(
         IReadOnlyCollection<PartitionId> partitions,
         CancellationToken cancellationToken
-    ) => ReadAsync("list-offsets", admin => admin.ListOffsetsAsync(partitions, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.ListOffsetsAsync(partitions, cancellationToken), cancellationToken);
 
     public virtual Task<IReadOnlyDictionary<PartitionId, Observed<TimedOffset?>>> FindOffsetsAsync(
         IReadOnlyCollection<PartitionId> partitions,
         DateTimeOffset time,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "find-offsets",
-            admin => admin.FindOffsetsAsync(partitions, time, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.FindOffsetsAsync(partitions, time, cancellationToken), cancellationToken);
 
     public virtual Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindNextRecordsAsync(
         IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
         CancellationToken cancellationToken
-    ) => ReadAsync("find-records", admin => admin.FindNextRecordsAsync(ranges, cancellationToken), cancellationToken);
+    ) => ReadAsync(admin => admin.FindNextRecordsAsync(ranges, cancellationToken), cancellationToken);
 
     public virtual Task<IReadOnlyDictionary<string, string>> DescribeTopicIdsAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "describe-topic-ids",
-            admin => admin.DescribeTopicIdsAsync(topics, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.DescribeTopicIdsAsync(topics, cancellationToken), cancellationToken);
 
     public virtual Task<IReadOnlyDictionary<string, RetentionLimits>> DescribeRetentionAsync(
         IReadOnlyCollection<string> topics,
         CancellationToken cancellationToken
-    ) =>
-        ReadAsync(
-            "describe-retention",
-            admin => admin.DescribeRetentionAsync(topics, cancellationToken),
-            cancellationToken
-        );
+    ) => ReadAsync(admin => admin.DescribeRetentionAsync(topics, cancellationToken), cancellationToken);
 
     public Task<T> QueryAsync<T>(IKafkaQuery<T> query, CancellationToken cancellationToken) =>
-        ReadAsync(query.Operation, admin => admin.QueryAsync(query, cancellationToken), cancellationToken);
+        ReadAsync(admin => admin.QueryAsync(query, cancellationToken), cancellationToken, query.Operation);
 
     /// <summary>Intercepts a call.</summary>
     /// <param name="call">The description of the call.</param>
@@ -501,30 +444,48 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     );
 
     private Task<T> ReadAsync<T>(
-        string operation,
         Func<IKafkaAdmin, Task<T>> invoke,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        [CallerMemberName] string operation = ""
     ) => CallAsync(new KafkaCall(operation, "", IsWrite: false), invoke, cancellationToken);
 
     private Task<bool> ReadAsync(
-        string operation,
         Func<IKafkaAdmin, Task> invoke,
-        CancellationToken cancellationToken
-    ) => ReadAsync(operation, admin => WithResultAsync(invoke(admin)), cancellationToken);
+        CancellationToken cancellationToken,
+        [CallerMemberName] string operation = ""
+    ) => ReadAsync(admin => WithResultAsync(invoke(admin)), cancellationToken, operation);
 
     private Task<T> WriteAsync<T>(
         string operation,
         string target,
         Func<IKafkaAdmin, Task<T>> invoke,
-        CancellationToken cancellationToken
-    ) => CallAsync(new KafkaCall(operation, target, IsWrite: true), invoke, cancellationToken);
+        CancellationToken cancellationToken,
+        Func<string>? describe = null
+    ) => CallAsync(new KafkaCall(operation, target, IsWrite: true, describe), invoke, cancellationToken);
 
     private Task<bool> WriteAsync(
         string operation,
         string target,
         Func<IKafkaAdmin, Task> invoke,
-        CancellationToken cancellationToken
-    ) => WriteAsync(operation, target, admin => WithResultAsync(invoke(admin)), cancellationToken);
+        CancellationToken cancellationToken,
+        Func<string>? describe = null
+    ) => WriteAsync(operation, target, admin => WithResultAsync(invoke(admin)), cancellationToken, describe);
+
+    private static string KeysOf(IReadOnlyDictionary<string, string?> changes) =>
+        string.Join(
+            ", ",
+            changes
+                .OrderBy(change => change.Key, StringComparer.Ordinal)
+                .Select(change => $"{(change.Value is null ? "remove" : "set")} {change.Key}")
+        );
+
+    private static string DescribeQuota(QuotaEntity entity, QuotaLimits limits)
+    {
+        var clients = entity is { User.Value: { } user, ClientId: null } ? $"user {user}" : entity.Describe();
+        return limits == QuotaLimits.None
+            ? $"remove the quotas of {clients}"
+            : $"set the quotas of {clients} to {limits}";
+    }
 
     private static async Task<bool> WithResultAsync(Task call)
     {
