@@ -48,8 +48,8 @@ internal sealed class BackupMonitor(
         var resource = WithStatus(stored, state.Published);
         var pods = await observer.ObserveAsync(live, resource, state, observed, cancellationToken);
         var update = resource is KafkaBackup backup
-            ? BackupStatus.Next(live, backup, pods, observed, time.GetUtcNow())
-            : RestoreStatus.Next(live, (KafkaRestore)resource, pods, observed, time.GetUtcNow());
+            ? BackupStatus.Next(live, backup, pods, state.Objects, observed, time.GetUtcNow())
+            : RestoreStatus.Next(live, (KafkaRestore)resource, pods, state.Objects, observed, time.GetUtcNow());
         if (!update.Events.IsEmpty)
             await publisher.PublishAsync(update.Events, cancellationToken);
         state.Published = update.Status;

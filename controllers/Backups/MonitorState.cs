@@ -1,6 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.Backups;
+using GitOpsKafka.Platform.Kinds.Backups.Status;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Backups;
@@ -24,6 +25,8 @@ internal sealed class MonitorState
 
     /// <summary>The last report of the pod, and the timestamp at which it arrived; null before the first.</summary>
     public (JobReport Report, long At)? LastReport { get; set; }
+
+    public BackupObjectsCache Objects { get; } = new();
 
     /// <summary>
     /// Returns whether <see cref="Published"/> follows from a stored status. If it does not, either another worker has

@@ -25,6 +25,7 @@ public static class BackupStatus
         KubeObject live,
         KafkaBackup backup,
         PodObservation pods,
+        BackupObjectsCache objects,
         ObservedState observed,
         DateTimeOffset now
     )
@@ -37,8 +38,15 @@ public static class BackupStatus
             Commit = live.Annotation(MetadataKeys.Commit),
             WorkerImage = pods.WorkerImage ?? previous.WorkerImage,
         };
-        var health = PodHealth.Of(live, BackupIdentity.Of(backup, live.Uid), status.WorkerImage, pods, observed, now)
-            ?? PodHealth.WithRejection(HealthOf(backup.Spec, report), pods.Work, live);
+        var health = PodHealth.Of(
+            live,
+            BackupIdentity.Of(backup, live.Uid),
+            status.WorkerImage,
+            pods,
+            objects,
+            observed,
+            now
+        ) ?? PodHealth.WithRejection(HealthOf(backup.Spec, report), pods.Work, live);
         var external = observed.FindExternalCluster(BackupIdentity.Of(backup).ClusterKey);
         var drillProblem = external is null ? null : ExternalTargets.FindDrillProblem(external);
         ImmutableArray<CheckResult> checks = [.. Checks(backup.Spec, status, report, drillProblem, now)];

@@ -43,13 +43,14 @@ internal static class PodHealth
         BackupIdentity identity,
         WorkerImage? image,
         PodObservation pods,
+        BackupObjectsCache objects,
         ObservedState observed,
         DateTimeOffset now
     )
     {
         if (MissingParent.HealthOf(live, observed) is { } missingParent)
             return missingParent;
-        if (CheckObjects(identity, image, pods.Work, observed) is { } pending)
+        if (CheckObjects(objects.Compare(identity, image, observed), pods.Work) is { } pending)
             return pending;
         if (identity.Replicas == 0)
             return null;
@@ -72,9 +73,8 @@ internal static class PodHealth
             : null;
     }
 
-    private static Health? CheckObjects(BackupIdentity identity, WorkerImage? image, Work? work, ObservedState observed)
+    private static Health? CheckObjects(BackupObjects objects, Work? work)
     {
-        var objects = BackupObjects.Of(identity, image, needsPods: true, observed);
         if (objects.AreUpToDate)
             return null;
         if (objects.Pending is { } pending)

@@ -25,6 +25,7 @@ public static class RestoreStatus
         KubeObject live,
         KafkaRestore restore,
         PodObservation pods,
+        BackupObjectsCache objects,
         ObservedState observed,
         DateTimeOffset now
     )
@@ -41,7 +42,7 @@ public static class RestoreStatus
             Phase = status.Phase ?? RestorePhase.Pending,
             Source = (restore.NeedsPod ? SourceOf(restore, observed) : null) ?? previous.Source,
         };
-        var health = HealthOf(live, restore with { Status = status }, pods, observed, now);
+        var health = HealthOf(live, restore with { Status = status }, pods, objects, observed, now);
         health = PodHealth.WithRejection(health, pods.Work, live);
         status = status with { Conditions = Conditions.Next(previous.Conditions, health, live.Generation, now) };
         return new StatusUpdate(status, report is null ? [] : [.. EventsOf(restore, previous, status, report)]);
@@ -136,6 +137,7 @@ public static class RestoreStatus
         KubeObject live,
         KafkaRestore restore,
         PodObservation pods,
+        BackupObjectsCache objects,
         ObservedState observed,
         DateTimeOffset now
     )
@@ -175,8 +177,15 @@ public static class RestoreStatus
             return new Health.Ready("RestoreCompleted", $"restored {topics} and the offsets of {groups}");
         }
 
-        return PodHealth.Of(live, BackupIdentity.Of(restore, live.Uid), status.WorkerImage, pods, observed, now)
-            ?? new Health.Progressing(ReconcileProgress.JobRunning, DescribeStep(status.Phase));
+        return PodHealth.Of(
+            live,
+            BackupIdentity.Of(restore, live.Uid),
+            status.WorkerImage,
+            pods,
+            objects,
+            observed,
+            now
+        ) ?? new Health.Progressing(ReconcileProgress.JobRunning, DescribeStep(status.Phase));
     }
 
     private static string DescribeStep(RestorePhase? phase) =>
