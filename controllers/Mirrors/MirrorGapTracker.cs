@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Runner;
@@ -12,8 +11,8 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Mirrors;
 
 /// <summary>
-/// Keeps the <see cref="MirrorLedger"/> of each mirror, and publishes its gaps. An event is saved with the ledger and
-/// removed after it is published, so a crash loses none. Not thread-safe for the same mirror.
+/// Keeps the <see cref="MirrorLedger"/> of one mirror, and publishes its gaps. An event is saved with the ledger and
+/// removed after it is published, so a crash loses none. Not thread-safe.
 /// </summary>
 internal sealed class MirrorGapTracker(
     IKubernetesApi kubernetes,
@@ -35,11 +34,16 @@ internal sealed class MirrorGapTracker(
     /// <summary>How long the progress of a busy mirror can be unsaved. An older ledger hides no gap.</summary>
     private static readonly TimeSpan SaveInterval = TimeSpan.FromSeconds(30);
 
-    /// <summary>The state of each mirror, by its UID.</summary>
-    private readonly ConcurrentDictionary<string, MirrorState> _states = new(StringComparer.Ordinal);
+    private MirrorLedger? _ledger;
+    private KubeObject? _stored;
+    private long? _savedAt;
+    private Dictionary<PartitionId, long> _pendingSince = [];
 
-    /// <summary>Discards what is cached for a mirror.</summary>
-    public void Remove(string uid) => _states.TryRemove(uid, out _);
+    /// <summary>The encoded ledger after the previous check.</summary>
+    private string? _previousText;
+
+    /// <summary>The timestamp since which every check has found the mirror stopped.</summary>
+    private long? _stoppedAt;
 
     /// <summary>Removes the accepted gaps, and adds those that the reading reveals.</summary>
     /// <param name="reading">Null if the offsets are unknown.</param>
@@ -50,11 +54,10 @@ internal sealed class MirrorGapTracker(
         CancellationToken cancellationToken
     )
     {
-        var state = _states.GetOrAdd(mirror.Metadata.Uid ?? "", _ => new MirrorState());
         var name = $"ConfigMap {LedgerConfigMap.KeyOf(mirror).Name}";
         try
         {
-            await LoadAsync(mirror, state, cancellationToken);
+            await LoadAsync(mirror, cancellationToken);
         }
         catch (InvalidDataException damage)
         {
@@ -65,16 +68,16 @@ internal sealed class MirrorGapTracker(
             return (null, $"failed to read {name}: {failure.Message}");
         }
 
-        state.Ledger = MirrorLedger.For(mirror, state.Ledger).Accept(approvals.Find(mirror.Key, Approval.Of(mirror)));
+        _ledger = MirrorLedger.For(mirror, _ledger).Accept(approvals.Find(mirror.Key, Approval.Of(mirror)));
         if (reading?.State != ConnectorState.Stopped)
-            state.StoppedAt = null;
+            _stoppedAt = null;
         string? doubt = null;
         try
         {
             if (reading is not null)
-                doubt = await CheckAsync(mirror, state, reading, cancellationToken);
-            if (reading is not null || state.Ledger.Unpublished.Count > 0)
-                await SaveAndPublishAsync(mirror, state, cancellationToken);
+                doubt = await CheckAsync(mirror, reading, cancellationToken);
+            if (reading is not null || _ledger.Unpublished.Count > 0)
+                await SaveAndPublishAsync(mirror, cancellationToken);
         }
         catch (ServerApiException failure)
         {
@@ -89,22 +92,21 @@ internal sealed class MirrorGapTracker(
             doubt = $"the audit log cannot record a gap: {failure.Message}";
         }
 
-        return (state.Ledger.Gaps, doubt);
+        return (_ledger.Gaps, doubt);
     }
 
     /// <summary>Keeps the ledger in memory, which is more recent, unless another worker has written.</summary>
-    private async Task LoadAsync(KafkaMirror mirror, MirrorState state, CancellationToken cancellationToken)
+    private async Task LoadAsync(KafkaMirror mirror, CancellationToken cancellationToken)
     {
         var stored = await kubernetes.GetAsync(LedgerConfigMap.KeyOf(mirror), cancellationToken);
-        if (stored is not null && stored.ResourceVersion != state.Stored?.ResourceVersion)
-            state.Ledger = LedgerConfigMap.Read(stored);
-        state.Stored = stored;
+        if (stored is not null && stored.ResourceVersion != _stored?.ResourceVersion)
+            _ledger = LedgerConfigMap.Read(stored);
+        _stored = stored;
     }
 
     /// <returns>Why the gaps may be incomplete, or null.</returns>
     private async Task<string?> CheckAsync(
         KafkaMirror mirror,
-        MirrorState state,
         MirrorReading reading,
         CancellationToken cancellationToken
     )
@@ -112,21 +114,21 @@ internal sealed class MirrorGapTracker(
         var now = time.GetTimestamp();
         if (reading.State == ConnectorState.Stopped)
         {
-            state.StoppedAt ??= now;
-            if (time.GetElapsedTime(state.StoppedAt.Value) < StopTimeout)
+            _stoppedAt ??= now;
+            if (time.GetElapsedTime(_stoppedAt.Value) < StopTimeout)
                 reading = reading with { State = null };
         }
 
-        reading = await CountAsync(mirror, state.Ledger!.FindRangesToCount(reading), reading, cancellationToken);
-        var overdue = state
-            .PendingSince.Where(entry => time.GetElapsedTime(entry.Value) >= PositionTimeout)
+        reading = await CountAsync(mirror, _ledger!.FindRangesToCount(reading), reading, cancellationToken);
+        var overdue = _pendingSince
+            .Where(entry => time.GetElapsedTime(entry.Value) >= PositionTimeout)
             .Select(entry => entry.Key)
             .ToHashSet();
-        var (ledger, pending) = state.Ledger.Check(reading, overdue, time.GetUtcNow());
-        state.Ledger = ledger;
-        state.PendingSince = pending.ToDictionary(
+        var (ledger, pending) = _ledger.Check(reading, overdue, time.GetUtcNow());
+        _ledger = ledger;
+        _pendingSince = pending.ToDictionary(
             partition => partition,
-            partition => state.PendingSince.GetValueOrDefault(partition, now)
+            partition => _pendingSince.GetValueOrDefault(partition, now)
         );
         return pending is [var first, ..]
             ? $"the source has removed offsets of {first}, and the mirror has not reported yet whether it copied them"
@@ -165,66 +167,44 @@ internal sealed class MirrorGapTracker(
         };
     }
 
-    private async Task SaveAndPublishAsync(KafkaMirror mirror, MirrorState state, CancellationToken cancellationToken)
+    private async Task SaveAndPublishAsync(KafkaMirror mirror, CancellationToken cancellationToken)
     {
-        var ledger = state.Ledger!;
+        var ledger = _ledger!;
         var text = LedgerConfigMap.Encode(ledger);
         // The ledger of an idle or stopped mirror is saved promptly, because it gives the most exact ranges.
         var isDue =
             ledger.Unpublished.Count > 0
-            || text == state.PreviousText
-            || state.Stored is null
-            || state.SavedAt is not { } savedAt
+            || text == _previousText
+            || _stored is null
+            || _savedAt is not { } savedAt
             || time.GetElapsedTime(savedAt) >= SaveInterval;
-        state.PreviousText = text;
-        if (isDue && text != LedgerConfigMap.TextOf(state.Stored))
-            await SaveAsync(mirror, state, text, cancellationToken);
+        _previousText = text;
+        if (isDue && text != LedgerConfigMap.TextOf(_stored))
+            await SaveAsync(mirror, text, cancellationToken);
         if (ledger.Unpublished.Count == 0)
             return;
 
         await publisher.PublishAsync([.. ledger.Unpublished.Select(gap => gap.ToEvent(mirror.Key))], cancellationToken);
-        state.Ledger = ledger with { Unpublished = [] };
-        await SaveAsync(mirror, state, LedgerConfigMap.Encode(state.Ledger), cancellationToken);
+        _ledger = ledger with { Unpublished = [] };
+        await SaveAsync(mirror, LedgerConfigMap.Encode(_ledger), cancellationToken);
     }
 
     /// <summary>Fails with a conflict if another worker has written since the read.</summary>
-    private async Task SaveAsync(
-        KafkaMirror mirror,
-        MirrorState state,
-        string text,
-        CancellationToken cancellationToken
-    )
+    private async Task SaveAsync(KafkaMirror mirror, string text, CancellationToken cancellationToken)
     {
         var connect = await kubernetes.GetAsync(ResourceKinds.ObjectOf(mirror.ConnectKey), cancellationToken)
             ?? throw new InvalidDataException($"its owner {mirror.ConnectKey} does not exist");
-        var desired = LedgerConfigMap.Render(mirror, connect, text, state.Stored);
-        if (state.Stored is null)
+        var desired = LedgerConfigMap.Render(mirror, connect, text, _stored);
+        if (_stored is null)
         {
             await kubernetes.CreateAsync(desired, cancellationToken);
-            state.Stored = await kubernetes.GetAsync(desired.Key, cancellationToken);
+            _stored = await kubernetes.GetAsync(desired.Key, cancellationToken);
         }
         else
         {
-            state.Stored = await kubernetes.ApplyAsync(desired, ObjectWriter.Options, cancellationToken);
+            _stored = await kubernetes.ApplyAsync(desired, ObjectWriter.Options, cancellationToken);
         }
 
-        state.SavedAt = time.GetTimestamp();
-    }
-
-    private sealed class MirrorState
-    {
-        public MirrorLedger? Ledger { get; set; }
-
-        public KubeObject? Stored { get; set; }
-
-        /// <summary>The encoded ledger after the previous check.</summary>
-        public string? PreviousText { get; set; }
-
-        public long? SavedAt { get; set; }
-
-        /// <summary>The timestamp since which every check has found the mirror stopped.</summary>
-        public long? StoppedAt { get; set; }
-
-        public Dictionary<PartitionId, long> PendingSince { get; set; } = [];
+        _savedAt = time.GetTimestamp();
     }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Objects;
@@ -7,13 +8,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Mirrors;
 
 /// <summary>Runs <see cref="MirrorMonitor"/> for each KafkaMirror that a change has applied.</summary>
-internal sealed class MirrorLoop(
-    MirrorMonitor monitor,
-    MirrorProgressReader progress,
-    MirrorRetentionWatch retention,
-    MirrorGapTracker gaps,
-    MirrorMetrics metrics
-) : ControlLoop
+internal sealed class MirrorLoop(Func<MirrorMonitor> createMonitor, MirrorMetrics metrics) : ControlLoop
 {
     public override LoopSettings Settings { get; } =
         new("monitor", MirrorKind.Instance.Type) { Interval = TimeSpan.FromSeconds(5) };
@@ -24,15 +19,13 @@ internal sealed class MirrorLoop(
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
         metrics.Set(item.Live);
+        var monitor = item.State<StrongBox<MirrorMonitor?>>().Value ??= createMonitor();
         await monitor.ReconcileAsync(item.Live, item.Observed, cancellationToken);
         return LoopResult.Done;
     }
 
     public override Task ReleaseAsync(WorkItem item)
     {
-        progress.Remove(item.Live.Uid);
-        retention.Remove(item.Live.Uid);
-        gaps.Remove(item.Live.Uid);
         metrics.Remove(item.Live);
         return Task.CompletedTask;
     }

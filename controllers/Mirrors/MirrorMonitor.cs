@@ -13,7 +13,7 @@ namespace GitOpsKafka.Controllers.Mirrors;
 
 /// <summary>
 /// Keeps the Secret of a mirror current, restarts its failed connectors, and reports their state, the lag and the gaps.
-/// Not thread-safe for the same mirror.
+/// Each mirror has its own instance. Not thread-safe.
 /// </summary>
 internal sealed class MirrorMonitor(
     MirrorSecretWriter secrets,

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -10,8 +9,8 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Mirrors;
 
 /// <summary>
-/// Measures the progress of mirrors from the offsets in Kafka Connect and in both clusters. It only reads. Not
-/// thread-safe for the same mirror.
+/// Measures the progress of one mirror from the offsets in Kafka Connect and in both clusters. It only reads. Not
+/// thread-safe.
 /// </summary>
 internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectApiProvider connects, TimeProvider time)
 {
@@ -21,20 +20,11 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
     /// </summary>
     private static readonly TimeSpan ListingInterval = TimeSpan.FromSeconds(60);
 
-    /// <summary>The selected partitions of the source, by UID of the mirror.</summary>
-    private readonly ConcurrentDictionary<string, Listing> _listings = new(StringComparer.Ordinal);
+    private readonly IdlePartitions _idle = new();
+    private readonly GroupRewinds _rewinds = new();
 
-    private readonly ConcurrentDictionary<string, IdlePartitions> _idle = new(StringComparer.Ordinal);
-
-    private readonly ConcurrentDictionary<string, GroupRewinds> _rewinds = new(StringComparer.Ordinal);
-
-    /// <summary>Discards what is cached for a mirror.</summary>
-    public void Remove(string uid)
-    {
-        _listings.TryRemove(uid, out _);
-        _idle.TryRemove(uid, out _);
-        _rewinds.TryRemove(uid, out _);
-    }
+    /// <summary>The selected partitions of the source.</summary>
+    private Listing? _listing;
 
     /// <returns>Unknown if a server does not report all offsets, because a partial lag would be too low.</returns>
     public async Task<Observed<MirrorProgress>> ReadAsync(
@@ -79,9 +69,7 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
             server = mirror.SourceKey;
             var unchanged = partitions.ToDictionary(partition => partition);
             var inSource = await ReadOffsetsAsync(mirror, server, unchanged, cancellationToken);
-            var backlog = await _idle
-                .GetOrAdd(mirror.Metadata.Uid ?? "", _ => new IdlePartitions())
-                .TrimAsync(kafka.For(server), positions.BacklogIn(inSource), cancellationToken);
+            var backlog = await _idle.TrimAsync(kafka.For(server), positions.BacklogIn(inSource), cancellationToken);
             var laterIds = await kafka.For(server).DescribeTopicIdsAsync(topics, cancellationToken);
             if (laterIds.Count != ids.Count || laterIds.Except(ids).Any())
                 throw new ServerApiException(isRejection: false, "a topic was deleted or created in the meantime");
@@ -116,9 +104,14 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
             var inTarget = await ReadOffsetsAsync(mirror, server, renamed, cancellationToken);
 
             server = mirror.SourceKey;
-            var ahead = await _rewinds
-                .GetOrAdd(mirror.Metadata.Uid ?? "", _ => new GroupRewinds())
-                .FindAsync(kafka.For(server), positions, backlog, inSource, inTarget, cancellationToken);
+            var ahead = await _rewinds.FindAsync(
+                kafka.For(server),
+                positions,
+                backlog,
+                inSource,
+                inTarget,
+                cancellationToken
+            );
             var progress = MirrorProgress.Of(positions, backlog, inSource, inTarget, ahead);
             if (progress.Lag == 0 && cached is not null)
                 listing = await ListAsync(mirror, connection, positions, cancellationToken);
@@ -152,7 +145,7 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
 
     /// <returns>Null if there is no recent listing for the current spec.</returns>
     private Listing? FindListing(KafkaMirror mirror) =>
-        _listings.TryGetValue(mirror.Metadata.Uid ?? "", out var cached)
+        _listing is { } cached
         && cached.Generation == mirror.Metadata.Generation
         && time.GetElapsedTime(cached.ListedAt) < ListingInterval
             ? cached
@@ -184,9 +177,8 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
             hidden = TopicsOf(ranges.Keys.Except(partitions));
         }
 
-        var result = new Listing(mirror.Metadata.Generation, time.GetTimestamp(), [.. partitions], hidden);
-        _listings[mirror.Metadata.Uid ?? ""] = result;
-        return result;
+        _listing = new Listing(mirror.Metadata.Generation, time.GetTimestamp(), [.. partitions], hidden);
+        return _listing;
     }
 
     /// <summary>Reads the groups before the end offsets, so that no group is beyond the end.</summary>

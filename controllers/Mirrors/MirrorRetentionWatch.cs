@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Approvals;
@@ -12,17 +11,14 @@ namespace GitOpsKafka.Controllers.Mirrors;
 
 /// <summary>
 /// Adds the <see cref="ShortLivedCopies"/> to the progress of a mirror. It compares each topic once a minute, and a new
-/// or short-lived one in every check, so that a correction counts immediately. Not thread-safe for the same mirror.
+/// or short-lived one in every check, so that a correction counts immediately. Not thread-safe.
 /// </summary>
 internal sealed class MirrorRetentionWatch(IKafkaAdminProvider kafka, CachedReader cache, TimeProvider time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(60);
 
-    /// <summary>When each topic was last found to keep its records long enough, by UID of the mirror.</summary>
-    private readonly ConcurrentDictionary<string, Dictionary<string, long>> _passed = new(StringComparer.Ordinal);
-
-    /// <summary>Discards what is cached for a mirror.</summary>
-    public void Remove(string uid) => _passed.TryRemove(uid, out _);
+    /// <summary>When each topic was last found to keep its records long enough.</summary>
+    private Dictionary<string, long> _passed = [];
 
     public async Task<MirrorProgress> AddAsync(
         KafkaMirror mirror,
@@ -38,7 +34,6 @@ internal sealed class MirrorRetentionWatch(IKafkaAdminProvider kafka, CachedRead
             return progress with { Doubt = progress.Doubt ?? $"failed to read {key}" };
 
         var passed = _passed
-            .GetValueOrDefault(mirror.Metadata.Uid ?? "", [])
             .Where(topic => time.GetElapsedTime(topic.Value) < Interval)
             .ToDictionary(StringComparer.Ordinal);
         var due = progress
@@ -68,7 +63,7 @@ internal sealed class MirrorRetentionWatch(IKafkaAdminProvider kafka, CachedRead
 
         foreach (var topic in due.Where(topic => !found.Contains(topic)))
             passed[topic] = time.GetTimestamp();
-        _passed[mirror.Metadata.Uid ?? ""] = passed;
+        _passed = passed;
         return progress with { Reading = progress.Reading with { ShortLivedTopics = found } };
     }
 }

@@ -57,6 +57,7 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IEventPublisher, 
     private readonly LocalizedConnect _connect;
     private readonly ServiceProvider _worker;
     private readonly Task _nodes;
+    private MirrorMonitor? _monitor;
 
     /// <param name="source">The caller disposes of both brokers.</param>
     public MirrorEnvironment(KafkaBroker source, KafkaBroker target)
@@ -109,12 +110,7 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IEventPublisher, 
     }
 
     /// <summary>Discards what the monitor keeps in memory, as a restart of the worker does.</summary>
-    public async Task RestartMonitorAsync()
-    {
-        var uid = (await GetAsync(Mirror)).Uid;
-        _worker.GetRequiredService<MirrorProgressReader>().Remove(uid);
-        _worker.GetRequiredService<MirrorGapTracker>().Remove(uid);
-    }
+    public void RestartMonitor() => _monitor = null;
 
     /// <summary>Sets an approval, and passes it to the worker as the reconciler does.</summary>
     public Task ApproveAsync(string value)
@@ -219,9 +215,8 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IEventPublisher, 
                 {
                     if (await _api.GetAsync(Mirror, default) is not { } live)
                         return null;
-                    await _worker
-                        .GetRequiredService<MirrorMonitor>()
-                        .ReconcileAsync(live, ObservedState.Unknown, default);
+                    _monitor ??= _worker.GetRequiredService<MirrorMonitor>();
+                    await _monitor.ReconcileAsync(live, ObservedState.Unknown, default);
                     var status = MirrorStatus.Read(await GetAsync(Mirror));
                     return condition(status) ? status : null;
                 },

@@ -54,7 +54,7 @@ public sealed class MirrorGapTests
         await environment.MonitorUntilAsync(status => status.Gaps.Count > 0, "the gap");
         await environment.CommitMirrorAsync(SpecOf("running"));
         await ProduceAsync(source, Orders, 1100, 10);
-        await environment.RestartMonitorAsync();
+        environment.RestartMonitor();
         await WaitForRecordAsync(target, Orders, 1109);
         var removed = await ExpectGapAsync(Orders, MirrorGapReason.Skipped, Missing(target, Orders, 20, 1110));
         Assert.Equal((100L, 1099L), (removed.FirstOffset, removed.LastOffset));
@@ -66,7 +66,7 @@ public sealed class MirrorGapTests
         await source.Admin.DeleteRecordsAsync([new TopicPartitionOffset(Orders, 0, 1610)]);
         await environment.CommitMirrorAsync(SpecOf("running"));
         await WaitForRecordAsync(target, Orders, 1639);
-        await environment.RestartMonitorAsync();
+        environment.RestartMonitor();
         await ExpectGapAsync(Orders, MirrorGapReason.Skipped, Missing(target, Orders, 1100, 1640));
 
         // The new topic is longer than the old one, so MirrorMaker resumes in it without any error.
@@ -78,7 +78,7 @@ public sealed class MirrorGapTests
         await environment.MonitorUntilAsync(status => status.Gaps.Count > 0, "the new topic ID");
         await environment.CommitMirrorAsync(SpecOf("running"));
         await WaitForRecordAsync(target, Drafts, 79);
-        await environment.RestartMonitorAsync();
+        environment.RestartMonitor();
         await ExpectGapAsync(Drafts, MirrorGapReason.TopicRecreated, Missing(target, Drafts, 0, 80));
 
         Assert.Equal(
