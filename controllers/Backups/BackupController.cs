@@ -2,8 +2,10 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
@@ -18,7 +20,8 @@ internal sealed class BackupController<T>(
     ResourceApplier resources,
     CachedReader cache,
     ObjectWriter writer,
-    BackupObjectReader reader,
+    IKubernetesApi kubernetes,
+    WorkerImageReader images,
     BackupTokens tokens,
     BackupPodClient pods,
     FinalCheckpoints checkpoints,
@@ -58,8 +61,27 @@ internal sealed class BackupController<T>(
     /// <summary>Returns null, because <see cref="BackupLoop"/> writes the whole status.</summary>
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) => null;
 
-    protected override Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken) =>
-        reader.ObserveAsync(run.Desired, run.Resource.Live, cancellationToken);
+    /// <summary>
+    /// Returns the resource, its related resources and its generated objects. A new resource gets the image that
+    /// <see cref="BackupLoop"/> is about to record in its status.
+    /// </summary>
+    protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var key = run.Desired.Key;
+        var related = await observer.ObserveAsync(
+            BackupRenderer.ReferencedBy(run.Desired.Value),
+            BackupRenderer.Types,
+            key.Namespace,
+            BackupRenderer.SelectorOf(key),
+            cancellationToken
+        );
+        var registries = await kubernetes.ListAsync(ResourceKinds.Registries, key.Namespace, null, cancellationToken);
+        List<KubeObject> objects = [.. registries.Items];
+        if (run.Resource.Live is { } live)
+            objects.Add(BackupResources.WithWorkerImage(live, await images.ReadAsync(cancellationToken)));
+        var own = UncachedObserver.ToObservedState(objects, [run.Desired.Manifest.Key.Type, ResourceKinds.Registries]);
+        return own with { Objects = own.Objects.SetItems(related.Objects) };
+    }
 
     protected override async Task<StepResult> ReconcileAsync(
         ChangeRun run,

@@ -18,7 +18,6 @@ internal static class BackupModule
         return services
             .AddKindController<BackupController<KafkaBackup>>()
             .AddKindController<BackupController<KafkaRestore>>()
-            .AddSingleton<BackupObjectReader>()
             .AddSingleton<BackupTokens>()
             .AddSingleton<BackupPodClient>()
             .AddSingleton<FinalCheckpoints>()

@@ -17,7 +17,7 @@ namespace GitOpsKafka.Controllers.Connect;
 /// </summary>
 internal sealed class ConnectController(
     IEnumerable<IMountCleaner> cleaners,
-    ConnectObjectReader observer,
+    UncachedObserver observer,
     ObjectWriter writer,
     IConnectApiProvider connects,
     LogLevelRecorder logLevels,
@@ -34,7 +34,13 @@ internal sealed class ConnectController(
         var connect = (KafkaConnect)run.Desired.Value;
         var hasDownloads = connect.Spec.Plugins.Count > 0 || connect.Spec.Metrics is { JmxExporter: true };
         var includesPods = hasDownloads || connect.Spec.Logging is not null || run.Requests<SetLogLevels>();
-        var observed = await observer.ObserveConnectAsync(connect, includesPods, cancellationToken);
+        var observed = await observer.ObserveAsync(
+            ConnectReferences.KeysOf(connect).Append(connect.Key),
+            includesPods ? ConnectRenderer.Types.Add(ResourceType.Pods) : ConnectRenderer.Types,
+            connect.Metadata.Namespace,
+            ConnectRenderer.SelectorOf(connect.Key),
+            cancellationToken
+        );
         if (UnmanagedResources.IsSuperseded(run.Desired, observed))
             return new StepResult.Done(new Outcome.Superseded(0));
         var change = run.Plan(observed);

@@ -8,5 +8,5 @@ namespace GitOpsKafka.Controllers.Connect;
 internal static class ConnectModule
 {
     public static IServiceCollection AddConnectModule(this IServiceCollection services) =>
-        services.AddKindController<ConnectController>().AddConnectApis().AddSingleton<ConnectObjectReader>();
+        services.AddKindController<ConnectController>().AddConnectApis();
 }

@@ -1,9 +1,9 @@
 using System.Net;
 using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
 
@@ -13,7 +13,7 @@ namespace GitOpsKafka.Controllers.Connectors;
 /// Decides whether Connect's rejection of a connector is final. A Connect worker validates with its own plugins and
 /// Secrets, so during a rollout an old worker rejects what the new ones accept. Thread-safe.
 /// </summary>
-internal sealed class ConnectRejections(UncachedObserver observer, ConnectObjectReader connects, TimeProvider time)
+internal sealed class ConnectRejections(IKubernetesApi kubernetes, TimeProvider time)
 {
     /// <summary>How long the KafkaConnect of the same commit may take to be applied and to begin its rollout.</summary>
     private static readonly TimeSpan MissingPluginGrace = TimeSpan.FromSeconds(10);
@@ -46,17 +46,16 @@ internal sealed class ConnectRejections(UncachedObserver observer, ConnectObject
     private async Task<bool> IsRollingOutAsync(ResourceKey key, CancellationToken cancellationToken)
     {
         if (
-            await observer.GetLiveAsync(key, cancellationToken) is not { } live
+            await kubernetes.GetAsync(ResourceKinds.ObjectOf(key), cancellationToken) is not { } live
             || ResourceJson.TryRead<KafkaConnect>(live.Json) is not { } connect
         )
         {
             return false;
         }
 
-        var observed = await connects.ObserveConnectAsync(connect, includesPods: false, cancellationToken);
+        var workers = await kubernetes.GetAsync(ConnectRenderer.StatefulSetKeyOf(key), cancellationToken);
         var isStatusBehind = connect.Status is { } status && status.ObservedGeneration != live.Generation;
-        return isStatusBehind
-            || !ConnectStatus.AreRolledOut(connect, observed.Find(ConnectRenderer.StatefulSetKeyOf(key)));
+        return isStatusBehind || !ConnectStatus.AreRolledOut(connect, workers);
     }
 
     /// <summary>

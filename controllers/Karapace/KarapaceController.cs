@@ -2,6 +2,7 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Objects;
@@ -21,7 +22,7 @@ internal sealed class KarapaceController<T>(
     ResourceApplier resources,
     CachedReader cache,
     ObjectWriter writer,
-    RegistryObserver registries,
+    UncachedObserver observer,
     IKafkaAdminProvider kafka,
     StatusWriter status,
     WorkTracker workTracker
@@ -56,8 +57,19 @@ internal sealed class KarapaceController<T>(
     /// <summary>Returns null, because <see cref="KarapaceStatusLoop"/> writes the whole status.</summary>
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) => null;
 
-    protected override Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken) =>
-        registries.WithRelatedObjectsAsync(run.Resource.ToObservedState(), run.Desired.Value, cancellationToken);
+    protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var resource = run.Desired.Value;
+        var own = run.Resource.ToObservedState();
+        var related = await observer.ObserveAsync(
+            KarapaceRenderer.ReferencedBy(resource),
+            ClusterRenderer.Types,
+            resource.Metadata.Namespace,
+            KarapaceRenderer.SelectorOf(resource),
+            cancellationToken
+        );
+        return own with { Objects = own.Objects.SetItems(related.Objects) };
+    }
 
     protected override async Task<StepResult> ReconcileAsync(
         ChangeRun run,
@@ -76,7 +88,10 @@ internal sealed class KarapaceController<T>(
         try
         {
             if (resource is SchemaRegistry)
-                observed = await registries.WithRegistryAsync(observed, resource.Key, cancellationToken);
+                observed = observed.WithView(
+                    resource.Key,
+                    await kafka.ForRegistry(resource.Key).DescribeAsync([], cancellationToken)
+                );
         }
         catch (ServerApiException failure)
         {

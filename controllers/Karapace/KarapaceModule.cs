@@ -13,6 +13,5 @@ internal static class KarapaceModule
         services
             .AddKindController<KarapaceController<SchemaRegistry>>()
             .AddKindController<KarapaceController<RestProxy>>()
-            .AddSingleton<RegistryObserver>()
             .AddLoop<KarapaceStatusLoop>();
 }

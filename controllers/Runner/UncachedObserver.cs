@@ -23,6 +23,28 @@ internal sealed class UncachedObserver(IKubernetesApi kubernetes)
     public async Task<bool> IsBeingDeletedAsync(ResourceKey key, CancellationToken cancellationToken) =>
         await GetLiveAsync(key, cancellationToken) is { IsTerminating: true };
 
+    /// <summary>Observes some resources, together with the objects that were generated for a workload.</summary>
+    /// <param name="resources">Resources of different kinds.</param>
+    /// <param name="generated">The types of the objects, which all count as observed.</param>
+    public async Task<ObservedState> ObserveAsync(
+        IEnumerable<ResourceKey> resources,
+        ImmutableArray<ResourceType> generated,
+        string @namespace,
+        string selector,
+        CancellationToken cancellationToken
+    )
+    {
+        var keys = resources.Select(ResourceKinds.ObjectOf).ToList();
+        var found = Task.WhenAll(keys.Select(key => kubernetes.GetAsync(key, cancellationToken)));
+        var lists = await Task.WhenAll(
+            generated.Select(type => kubernetes.ListAsync(type, @namespace, selector, cancellationToken))
+        );
+        return ToObservedState(
+            [.. (await found).OfType<KubeObject>(), .. lists.SelectMany(list => list.Items)],
+            [.. keys.Select(key => key.Type), .. generated]
+        );
+    }
+
     /// <summary>Returns an observation of one object.</summary>
     /// <param name="live">The object; null if it does not exist.</param>
     public static ObservedState ToObservedState(ObjectKey key, KubeObject? live)

@@ -15,8 +15,10 @@ namespace GitOpsKafka.Platform.Kinds.Connect;
 public static class ConnectReferences
 {
     /// <summary>Returns the keys of the referenced resources.</summary>
-    public static IEnumerable<ObjectKey> KeysOf(KafkaConnect connect) =>
-        ResourceReference.Of(connect).Select(reference => ResourceKinds.ObjectOf(KeyOf(connect, reference)));
+    public static IEnumerable<ResourceKey> KeysOf(KafkaConnect connect) =>
+        ResourceReference
+            .Of(connect)
+            .Select(reference => ResourceKey.Of(reference.Kind, connect.Metadata.Namespace, reference.Name));
 
     /// <param name="missing">The first resource that is not available; null if all are available.</param>
     /// <returns>Null while a referenced resource is missing or being deleted.</returns>
@@ -27,11 +29,7 @@ public static class ConnectReferences
             .OfType<KubeObject>()
             .Where(IsUsable)
             .ToDictionary(live => live.Key.Type.Kind, StringComparer.Ordinal);
-        missing = ResourceReference
-            .Of(connect)
-            .Where(reference => !found.ContainsKey(reference.Kind))
-            .Select(reference => KeyOf(connect, reference))
-            .FirstOrDefault();
+        missing = KeysOf(connect).FirstOrDefault(key => !found.ContainsKey(key.Kind));
         return missing is not null
             ? null
             : new ConnectDependencies(
@@ -56,7 +54,4 @@ public static class ConnectReferences
                 && ResourceJson.TryRead<KafkaUser>(live.Json) is not null,
             _ => live.Status.Url is not null,
         };
-
-    private static ResourceKey KeyOf(KafkaConnect connect, ResourceReference reference) =>
-        ResourceKey.Of(reference.Kind, connect.Metadata.Namespace, reference.Name);
 }

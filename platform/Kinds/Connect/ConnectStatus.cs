@@ -3,7 +3,6 @@ using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Connect;
@@ -31,7 +30,7 @@ public static class ConnectStatus
         {
             Replicas = workers?.Status.Replicas ?? 0,
             ReadyReplicas = workers?.Status.ReadyReplicas ?? 0,
-            Selector = $"{MetadataKeys.Cluster}={ConnectRenderer.LabelOf(connect.Metadata.Name)}",
+            Selector = ConnectRenderer.SelectorOf(connect.Key),
             Url = ConnectRenderer.UrlOf(connect.Key),
             ConnectorPlugins = plugins ?? previous.ConnectorPlugins,
         };

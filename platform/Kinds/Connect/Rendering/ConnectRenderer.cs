@@ -25,6 +25,9 @@ public static class ConnectRenderer
     /// <param name="name">The name of the KafkaConnect.</param>
     public static string LabelOf(string name) => $"connect.{name}";
 
+    /// <summary>Returns the label selector for the objects that are rendered from the resource.</summary>
+    public static string SelectorOf(ResourceKey connect) => $"{MetadataKeys.Cluster}={LabelOf(connect.Name)}";
+
     /// <summary>Returns the key of the workers' StatefulSet.</summary>
     public static ObjectKey StatefulSetKeyOf(ResourceKey connect) =>
         new(ResourceType.StatefulSets, connect.Namespace, $"{connect.Name}-connect");
