@@ -25,6 +25,13 @@ internal sealed record ChildDifference(KubeObject Desired, KubeObject? Live, Imm
         };
     }
 
+    /// <summary>Returns the objects that are missing or differ, in their order.</summary>
+    public static ImmutableArray<ChildDifference> FindOutdated(
+        IEnumerable<KubeObject> rendered,
+        ObservedState observed,
+        DriftDetection? detection
+    ) => [.. rendered.Select(child => Of(child, observed, detection)).Where(child => child.MustApply)];
+
     /// <summary>The fields that other field managers added, which an apply alone would not remove.</summary>
     public ImmutableArray<FieldDelta> Additions { get; private init; } = [];
 

@@ -90,33 +90,6 @@ internal static class Rendered
             Controller = isController,
         };
 
-    /// <summary>Returns a StatefulSet whose pods Kubernetes replaces when the template changes.</summary>
-    public static KubeObject RollingStatefulSet(
-        V1ObjectMeta metadata,
-        int replicas,
-        string serviceName,
-        IDictionary<string, string> selector,
-        V1PodTemplateSpec template
-    )
-    {
-        var spec = new V1StatefulSetSpec
-        {
-            Replicas = replicas,
-            ServiceName = serviceName,
-            // A pod that never became ready must not block the rollout of the next template.
-            PodManagementPolicy = "Parallel",
-            // The default partition is set explicitly, so that a manual change that pauses the rollout is reverted.
-            UpdateStrategy = new V1StatefulSetUpdateStrategy
-            {
-                Type = "RollingUpdate",
-                RollingUpdate = new V1RollingUpdateStatefulSetStrategy { Partition = 0 },
-            },
-            Selector = new V1LabelSelector { MatchLabels = selector },
-            Template = template,
-        };
-        return Object(ResourceType.StatefulSets, new V1StatefulSet { Metadata = metadata, Spec = spec });
-    }
-
     /// <summary>Returns the source of a projected volume that has a file for each of these keys of a Secret.</summary>
     public static V1VolumeProjection SecretFiles(string secret, params (string Key, string File)[] files) =>
         new()

@@ -33,7 +33,7 @@ internal sealed record BackupObjects(
     )
     {
         if (!needsPods)
-            return new BackupObjects([], [.. FindGenerated(identity, observed)]);
+            return new BackupObjects([], [.. identity.FindGenerated(BackupRenderer.Types.Reverse(), observed)]);
         if (BackupInputs.Find(identity, observed) is not { } inputs)
         {
             var required = string.Join(", ", BackupInputs.ReferencedKeys(identity));
@@ -68,10 +68,8 @@ internal sealed record BackupObjects(
             );
         }
 
-        var children = BackupRenderer
-            .Render(identity, inputs, image)
-            .Select(child => ChildDifference.Of(child, observed, identity.Spec.DriftDetection));
-        return new BackupObjects([.. children.Where(child => child.MustApply)], []);
+        var rendered = BackupRenderer.Render(identity, inputs, image);
+        return new BackupObjects(ChildDifference.FindOutdated(rendered, observed, identity.Spec.DriftDetection), []);
     }
 
     /// <summary>
@@ -81,26 +79,8 @@ internal sealed record BackupObjects(
     private static bool WaitsForBrokers(BackupIdentity identity, KafkaCluster cluster, ObservedState observed) =>
         identity is { Resource: KafkaRestore, Uid.Length: > 0 }
         && (cluster.Status?.ReadyBrokers ?? 0) < cluster.BrokerCount()
-        && observed.Find(BackupRenderer.StatefulSetKeyOf(identity.Key)) is null;
+        && observed.Find(identity.StatefulSetKey) is null;
 
     private static BackupObjects Stalled(string reason, string message) =>
         new([], [], new Health.Stalled(reason, message));
-
-    private static IEnumerable<KubeObject> FindGenerated(BackupIdentity identity, ObservedState observed)
-    {
-        var label = BackupIdentity.LabelOf(identity.Key);
-        return BackupRenderer
-            .Types.Reverse()
-            .SelectMany(type =>
-                observed
-                    .OfType(type)
-                    .Values.Where(live =>
-                        live.Key.Namespace == identity.Namespace
-                        && live.Label(MetadataKeys.Cluster) == label
-                        && live.IsOwnedBy(identity.Uid)
-                        && !live.IsTerminating
-                    )
-                    .OrderBy(live => live.Key.Name, StringComparer.Ordinal)
-            );
-    }
 }

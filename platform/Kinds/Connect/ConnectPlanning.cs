@@ -62,13 +62,11 @@ internal static class ConnectPlanning
         ConnectReferences.Of(connect, observed, out _) is not { } dependencies
         || !ConnectClientConfig.CanConnect(dependencies)
             ? []
-            :
-            [
-                .. ConnectRenderer
-                    .Render(connect, uid, dependencies)
-                    .Select(child => ChildDifference.Of(child, observed, connect.Spec.DriftDetection))
-                    .Where(child => child.MustApply),
-            ];
+            : ChildDifference.FindOutdated(
+                ConnectRenderer.Render(connect, uid, dependencies),
+                observed,
+                connect.Spec.DriftDetection
+            );
 
     /// <summary>
     /// Blocks the change if the cluster has no usable listener, because the workers would never start.

@@ -27,26 +27,13 @@ internal sealed record KarapaceObjects(ImmutableArray<ChildDifference> Outdated,
     )
     {
         var desired = KarapaceRenderer.Render(identity, related, listener);
-        var detection = identity.Spec.DriftDetection;
-        var keys = desired.Select(child => child.Key).ToHashSet();
+        var obsolete = identity
+            .FindGenerated(ClusterRenderer.Types, observed)
+            .ExceptBy(desired.Select(child => child.Key), live => live.Key)
+            .OrderBy(live => live.Key.ToString());
         return new KarapaceObjects(
-            [
-                .. desired
-                    .Select(child => ChildDifference.Of(child, observed, detection))
-                    .Where(child => child.MustApply),
-            ],
-            [
-                .. from type in ClusterRenderer.Types
-                from live in observed.OfType(type).Values
-                where
-                    live.Key.Namespace == identity.Namespace
-                    && live.Label(MetadataKeys.Cluster) == identity.Label
-                    && live.IsOwnedBy(identity.Uid)
-                    && !live.IsTerminating
-                    && !keys.Contains(live.Key)
-                orderby live.Key.ToString()
-                select live,
-            ]
+            ChildDifference.FindOutdated(desired, observed, identity.Spec.DriftDetection),
+            [.. obsolete]
         );
     }
 

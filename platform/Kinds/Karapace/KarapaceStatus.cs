@@ -29,7 +29,7 @@ public static class KarapaceStatus
         DateTimeOffset now
     )
     {
-        var statefulSet = observed.Find(new ObjectKey(ResourceType.StatefulSets, identity.Namespace, identity.Name));
+        var statefulSet = observed.Find(identity.StatefulSetKey);
         var ready = statefulSet?.Status.ReadyReplicas ?? 0;
         var previous = (identity.Resource as SchemaRegistry)?.Status?.Conditions
             ?? (identity.Resource as RestProxy)?.Status?.Conditions

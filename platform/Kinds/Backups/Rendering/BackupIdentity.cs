@@ -1,22 +1,20 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
-using k8s.Models;
 
 namespace GitOpsKafka.Platform.Kinds.Backups.Rendering;
 
 /// <summary>The names and labels that all objects of one backup or restore share. Immutable.</summary>
-/// <param name="Uid">The UID of the live resource, which owns the objects. Empty if it does not exist yet.</param>
-internal sealed record BackupIdentity(Resource Resource, BackupPods Spec, string Uid)
+/// <remarks>
+/// The application name differs from that of the installation's pods, which the NetworkPolicies of all clusters admit.
+/// </remarks>
+internal sealed record BackupIdentity(Resource Resource, BackupPods Spec, string Role, string Uid)
+    : WorkloadIdentity(Resource, Role, $"gitopskafka-{Role}", Uid)
 {
     /// <summary>The source in the live status of a restore. Null for a backup, and if none is recorded.</summary>
     public RecordedSource? RecordedSource { get; init; } = (Resource as KafkaRestore)?.Status?.Source;
 
     public ResourceKey Key => ResourceKey.Of(Resource.GetType().Name, Namespace, Resource.Metadata.Name);
-
-    public string Name => NameOf(Key);
-
-    public string Namespace => Resource.Metadata.Namespace;
 
     public ResourceKey ClusterKey =>
         ResourceKey.Of(Spec.ClusterRef.Kind ?? KafkaCluster.KindName, Namespace, Spec.ClusterRef.Name);
@@ -29,14 +27,12 @@ internal sealed record BackupIdentity(Resource Resource, BackupPods Spec, string
             _ => 1,
         };
 
-    public Dictionary<string, string> Selector => SelectorOf(Key);
-
     /// <exception cref="ArgumentException">The resource is not a KafkaBackup or a KafkaRestore.</exception>
     public static BackupIdentity Of(Resource resource, string uid = "") =>
         resource switch
         {
-            KafkaBackup backup => new BackupIdentity(backup, backup.Spec, uid),
-            KafkaRestore restore => new BackupIdentity(restore, restore.Spec, uid),
+            KafkaBackup backup => new BackupIdentity(backup, backup.Spec, "backup", uid),
+            KafkaRestore restore => new BackupIdentity(restore, restore.Spec, "restore", uid),
             _ => throw new ArgumentException($"{resource.Key} is not a backup or a restore.", nameof(resource)),
         };
 
@@ -75,17 +71,6 @@ internal sealed record BackupIdentity(Resource Resource, BackupPods Spec, string
     /// can.
     /// </summary>
     public static string LabelOf(ResourceKey key) => $"{RoleOf(key)}.{key.Name}";
-
-    public static Dictionary<string, string> SelectorOf(ResourceKey key) =>
-        new(StringComparer.Ordinal) { [MetadataKeys.Cluster] = LabelOf(key) };
-
-    /// <summary>
-    /// Returns the labels of the objects and pods. The name differs from that of the installation's pods, which the
-    /// NetworkPolicies of all clusters admit.
-    /// </summary>
-    public Dictionary<string, string> Labels() => Rendered.Labels(Resource, $"gitopskafka-{RoleOf(Key)}", Selector);
-
-    public V1ObjectMeta Metadata(string name) => Rendered.Metadata(Resource, Uid, name, Labels());
 
     private static string RoleOf(ResourceKey key) => key.Kind == KafkaBackup.KindName ? "backup" : "restore";
 }

@@ -32,29 +32,14 @@ internal static class BackupPodRenderer
         BackupInputs inputs,
         WorkerImage image,
         string jobHash
-    )
-    {
-        var template = new V1PodTemplateSpec
-        {
-            Metadata = new V1ObjectMeta
-            {
-                Labels = identity.Labels(),
-                Annotations = new Dictionary<string, string>(StringComparer.Ordinal)
-                {
-                    [NodeAnnotations.ConfigHash] = jobHash,
-                },
-            },
-            Spec = Pod(identity, inputs, image),
-        };
-        var statefulSet = Rendered.RollingStatefulSet(
-            identity.Metadata(identity.Name),
+    ) =>
+        identity.StatefulSet(
             identity.Replicas,
             serviceName: identity.Name,
-            identity.Selector,
-            template
+            Pod(identity, inputs, image),
+            new Dictionary<string, string>(StringComparer.Ordinal) { [NodeAnnotations.ConfigHash] = jobHash },
+            identity.Spec.Template
         );
-        return PodOverrides.Add(statefulSet, identity.Spec.Template);
-    }
 
     private static V1PodSpec Pod(BackupIdentity identity, BackupInputs inputs, WorkerImage image)
     {
@@ -63,9 +48,6 @@ internal static class BackupPodRenderer
             image.PullSecrets.Count > 0 && identity.Spec.Template?.ImagePullSecrets.Count is null or 0;
         return new V1PodSpec
         {
-            AutomountServiceAccountToken = false,
-            EnableServiceLinks = false,
-            SecurityContext = PodSecurity.PodContext(),
             Affinity = Affinity(identity, inputs),
             ImagePullSecrets = inheritsSecrets
                 ? [.. image.PullSecrets.Select(name => new V1LocalObjectReference { Name = name })]

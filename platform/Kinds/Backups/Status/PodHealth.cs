@@ -93,7 +93,7 @@ internal static class PodHealth
 
     private static Health.Progressing? CheckRollout(BackupIdentity identity, ObservedState observed)
     {
-        var statefulSet = observed.Find(BackupRenderer.StatefulSetKeyOf(identity.Key))!;
+        var statefulSet = observed.Find(identity.StatefulSetKey)!;
         var ready = statefulSet.Status.ReadyReplicas;
         var isRolledOut =
             (statefulSet.ObservedGeneration ?? 0) == statefulSet.Generation

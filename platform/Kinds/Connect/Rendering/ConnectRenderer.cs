@@ -59,14 +59,14 @@ public static class ConnectRenderer
                 new V1ServiceSpec
                 {
                     Type = "ClusterIP",
-                    Selector = identity.Selector(),
+                    Selector = identity.Selector,
                     Ports = ports,
                 }
             ),
             // Each worker needs a DNS name even before it is ready, because workers forward requests to the leader.
-            Rendered.HeadlessService(identity.Metadata(identity.Name), HeadlessSelector.Of(identity.Selector()), ports),
+            Rendered.HeadlessService(identity.Metadata(identity.Name), HeadlessSelector.Of(identity.Selector), ports),
             NetworkPolicy(identity),
-            DisruptionBudgetRenderer.Render(identity.Metadata(identity.Name), identity.Selector(), maxUnavailable: 1),
+            DisruptionBudgetRenderer.Render(identity.Metadata(identity.Name), identity.Selector, maxUnavailable: 1),
             ConnectStatefulSetRenderer.Render(identity),
         ];
     }
@@ -77,10 +77,7 @@ public static class ConnectRenderer
     /// </summary>
     private static KubeObject NetworkPolicy(ConnectIdentity identity)
     {
-        var workers = new V1NetworkPolicyPeer
-        {
-            PodSelector = new V1LabelSelector { MatchLabels = identity.Selector() },
-        };
+        var workers = new V1NetworkPolicyPeer { PodSelector = new V1LabelSelector { MatchLabels = identity.Selector } };
         var access = identity.Connect.Spec.RestApi ?? new RestApiAccess();
         V1NetworkPolicyPeer[] peers =
         [
@@ -96,7 +93,7 @@ public static class ConnectRenderer
             .ToArray();
         return NetworkPolicyRenderer.Render(
             identity.Metadata(identity.Name),
-            identity.Selector(),
+            identity.Selector,
             [
                 access.Protection == RestApiProtection.None
                     ? NetworkPolicyRenderer.Rule([ConnectIdentity.Port])

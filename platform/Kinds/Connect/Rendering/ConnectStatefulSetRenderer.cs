@@ -23,42 +23,23 @@ internal static class ConnectStatefulSetRenderer
     /// <summary>The largest fraction of the memory limit that the heap may use, as for brokers (KC-058).</summary>
     private const decimal MaxHeapFraction = 0.75m;
 
-    public static KubeObject Render(ConnectIdentity identity) =>
-        PodOverrides.Add(RenderWithoutOverrides(identity), identity.Connect.Spec.Template);
-
-    private static KubeObject RenderWithoutOverrides(ConnectIdentity identity) =>
-        Rendered.RollingStatefulSet(
-            identity.Metadata(identity.Name),
-            identity.Connect.Spec.Replicas,
-            serviceName: identity.Name,
-            identity.Selector(),
-            new V1PodTemplateSpec
-            {
-                Metadata = new V1ObjectMeta
-                {
-                    Labels = identity.Labels(),
-                    Annotations = new Dictionary<string, string>(
-                        JmxExporter.Annotations(identity.Connect.Spec.Metrics),
-                        StringComparer.Ordinal
-                    )
-                    {
-                        [NodeAnnotations.Version] = identity.Version,
-                        [NodeAnnotations.ConfigHash] = ConnectFiles.ConfigHash(identity),
-                    },
-                },
-                Spec = Pod(identity),
-            }
-        );
+    public static KubeObject Render(ConnectIdentity identity)
+    {
+        var spec = identity.Connect.Spec;
+        var annotations = new Dictionary<string, string>(JmxExporter.Annotations(spec.Metrics), StringComparer.Ordinal)
+        {
+            [NodeAnnotations.Version] = identity.Version,
+            [NodeAnnotations.ConfigHash] = ConnectFiles.ConfigHash(identity),
+        };
+        return identity.StatefulSet(spec.Replicas, identity.Name, Pod(identity), annotations, spec.Template);
+    }
 
     private static V1PodSpec Pod(ConnectIdentity identity) =>
         new()
         {
             ServiceAccountName = identity.Name,
-            AutomountServiceAccountToken = false,
-            EnableServiceLinks = false,
             TerminationGracePeriodSeconds = TerminationGraceSeconds(identity.Connect.Spec),
-            SecurityContext = PodSecurity.PodContext(),
-            Affinity = PodRenderer.SpreadOverNodes(identity.Selector()),
+            Affinity = PodRenderer.SpreadOverNodes(identity.Selector),
             InitContainers = InitContainers(identity),
             Containers = [WorkerContainer(identity)],
             Volumes =

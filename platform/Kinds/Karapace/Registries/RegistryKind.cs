@@ -62,8 +62,7 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHel
     public Hold? FindHold(Resource resource, Holds holds)
     {
         var registry = (SchemaRegistry)resource;
-        var identity = KarapaceIdentity.Of(registry, "")!;
-        var pods = new ObjectKey(ResourceType.StatefulSets, identity.Namespace, identity.Name);
+        var pods = KarapaceIdentity.Of(registry)!.StatefulSetKey;
         return holds.WouldStart(pods, registry.Spec.Replicas) ? FindHoldOnTopic(registry, holds) : null;
     }
 

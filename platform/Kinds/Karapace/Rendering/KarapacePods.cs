@@ -35,18 +35,11 @@ internal static class KarapacePods
         KarapaceRelatedResources related,
         ListenerView listener
     ) =>
-        PodOverrides.Add(
-            Rendered.RollingStatefulSet(
-                identity.Metadata(identity.Name),
-                identity.Spec.Replicas,
-                identity.HeadlessServiceName,
-                identity.Selector,
-                new V1PodTemplateSpec
-                {
-                    Metadata = new V1ObjectMeta { Labels = identity.Labels() },
-                    Spec = Pod(identity, related, listener),
-                }
-            ),
+        identity.StatefulSet(
+            identity.Spec.Replicas,
+            identity.HeadlessServiceName,
+            Pod(identity, related, listener),
+            annotations: null,
             identity.Spec.Template
         );
 
@@ -55,9 +48,6 @@ internal static class KarapacePods
         V1VolumeProjection[] files = [.. KarapaceFiles.Projections(identity, related)];
         return new V1PodSpec
         {
-            AutomountServiceAccountToken = false,
-            EnableServiceLinks = false,
-            SecurityContext = PodSecurity.PodContext(),
             Affinity = PodRenderer.SpreadOverNodes(identity.Selector),
             Containers = [Container(identity, related, listener, files.Length > 0)],
             Volumes =
