@@ -1,15 +1,17 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+
 namespace GitOpsKafka.Platform.BackupProtocol;
 
 /// <summary>Offsets in which the newest recovery point is known to be wrong. Immutable.</summary>
-/// <param name="ToOffset">The offset after the last affected one.</param>
-/// <param name="Problem"><c>Missing</c>, <c>Differing</c>, <c>Surplus</c> or <c>Damaged</c>.</param>
 public sealed record BackupDefect(
-    string Topic,
-    int Partition,
-    long FromOffset,
-    long ToOffset,
-    string Problem,
-    DateTimeOffset DetectedAt
+    [property: Required, Description("Name of the topic.")] string Topic,
+    [property: Required, Description("Number of the partition.")] int Partition,
+    [property: Required, Description("The first affected offset.")] long FromOffset,
+    [property: Required, Description("The offset after the last affected one.")] long ToOffset,
+    [property: Required, Description("What is wrong with the records: Missing, Differing, Surplus or Damaged.")]
+        string Problem,
+    [property: Required, Description("Time when the defect was detected.")] DateTimeOffset DetectedAt
 )
 {
     /// <summary>Returns the reason under which a problem is reported.</summary>

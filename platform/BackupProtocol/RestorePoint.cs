@@ -1,3 +1,6 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+
 namespace GitOpsKafka.Platform.BackupProtocol;
 
 /// <summary>
@@ -6,12 +9,17 @@ namespace GitOpsKafka.Platform.BackupProtocol;
 /// </summary>
 public sealed record RestorePoint
 {
-    /// <summary>Selects the last checkpoint at or before this time.</summary>
+    [Description("Selects the last checkpoint at or before this time, such as 2027-03-01T12:00:00Z.")]
     public DateTimeOffset? Time { get; init; }
 
-    /// <summary>The sequence number of the checkpoint.</summary>
+    [Range(0, int.MaxValue), Description("Sequence number of the checkpoint, as gitopskafka backup list shows it.")]
     public long? Checkpoint { get; init; }
 
-    /// <summary>A commit hash or its prefix. Selects the last checkpoint taken while that commit was active.</summary>
+    [MaxLength(64)]
+    [RegularExpression("^[0-9a-f]{7,64}$", ErrorMessage = "must be a commit hash of at least 7 lower-case hex digits")]
+    [Description(
+        "Selects the last checkpoint that was taken while this Git commit was active. A prefix is enough. To "
+            + "undo a deletion, omit the point instead, because the previous commit can lack the last records."
+    )]
     public string? Commit { get; init; }
 }

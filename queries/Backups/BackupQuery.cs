@@ -90,7 +90,7 @@ public sealed record BackupDetails(BackupColumns Figures, NameSelection Topics, 
     public RecoveryPoint? LastPoint { get; init; }
 
     /// <summary>The latest gaps.</summary>
-    public IReadOnlyList<GapStatus> Gaps { get; init; } = [];
+    public IReadOnlyList<BackupGap> Gaps { get; init; } = [];
 
     /// <summary>The latest restores from this backup, newest first.</summary>
     public ImmutableArray<ResourceRow<RestoreColumns>> Restores { get; init; } = [];

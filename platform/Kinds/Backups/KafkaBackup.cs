@@ -120,7 +120,7 @@ public sealed record KafkaBackupStatus : BackupPodsStatus
     public int? GapCount { get; init; }
 
     [Description("The latest gaps, at most 20.")]
-    public IReadOnlyList<GapStatus> Gaps { get; init; } = [];
+    public IReadOnlyList<BackupGap> Gaps { get; init; } = [];
 
     [Description(
         "Number of offset ranges in which the newest recovery point is damaged or differs from Kafka. Each "
@@ -130,7 +130,7 @@ public sealed record KafkaBackupStatus : BackupPodsStatus
     public int? DefectCount { get; init; }
 
     [Description("The oldest of those ranges, at most 20. The backup copies their partitions again.")]
-    public IReadOnlyList<DefectStatus> Defects { get; init; } = [];
+    public IReadOnlyList<BackupDefect> Defects { get; init; } = [];
 
     [Description(
         "The value of spec.retention while it waits for an approval, because it would delete checkpoints that an "
@@ -140,24 +140,6 @@ public sealed record KafkaBackupStatus : BackupPodsStatus
 
     [Description("The result of the last drill.")]
     public DrillStatus? LastDrill { get; init; }
-}
-
-public sealed record GapStatus
-{
-    [Required, Description("Name of the topic.")]
-    public string Topic { get; init; } = "";
-
-    [Required, Description("Number of the partition.")]
-    public int Partition { get; init; }
-
-    [Required, Description("The first missing offset.")]
-    public long FromOffset { get; init; }
-
-    [Required, Description("The offset after the last missing one.")]
-    public long ToOffset { get; init; }
-
-    [Required, Description("Time when the gap was detected.")]
-    public DateTimeOffset DetectedAt { get; init; }
 }
 
 public sealed record DrillStatus

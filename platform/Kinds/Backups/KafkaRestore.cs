@@ -56,7 +56,7 @@ public sealed record KafkaRestoreSpec : BackupPods
             + "If omitted, the last checkpoint is restored. A topic that was deleted before it is restored only if "
             + "topics.include has its exact name. Immutable."
     )]
-    public RestorePointSelector? Point { get; init; }
+    public RestorePoint? Point { get; init; }
 
     [Description(
         "The topics to restore, by their names in the backup. Defaults to all topics. A new topic gets the "
@@ -127,23 +127,6 @@ public sealed record KafkaRestoreSpec : BackupPods
     public string? Compression { get; init; }
 }
 
-public sealed record RestorePointSelector
-{
-    [Description("Selects the last checkpoint at or before this time, such as 2027-03-01T12:00:00Z.")]
-    public DateTimeOffset? Time { get; init; }
-
-    [Range(0, int.MaxValue), Description("Sequence number of the checkpoint, as gitopskafka backup list shows it.")]
-    public long? Checkpoint { get; init; }
-
-    [MaxLength(64)]
-    [RegularExpression("^[0-9a-f]{7,64}$", ErrorMessage = "must be a commit hash of at least 7 lower-case hex digits")]
-    [Description(
-        "Selects the last checkpoint that was taken while this Git commit was active. A prefix is enough. To "
-            + "undo a deletion, omit the point instead, because the previous commit can lack the last records."
-    )]
-    public string? Commit { get; init; }
-}
-
 public sealed record KafkaRestoreStatus : BackupPodsStatus
 {
     [Description("Current step: Pending, Restoring, Verifying, Committing, Completed or Failed.")]
@@ -156,7 +139,7 @@ public sealed record KafkaRestoreStatus : BackupPodsStatus
     public bool? WasAlreadyCompleted { get; init; }
 
     [Description("The location that spec.backupRef had when the restore was created. The restore keeps reading it.")]
-    public RecordedSource? Source { get; init; }
+    public RestoreSource? Source { get; init; }
 
     [Description("The newest checkpoint that is restored.")]
     public RecoveryPoint? Point { get; init; }
@@ -189,7 +172,7 @@ public sealed record KafkaRestoreStatus : BackupPodsStatus
     public DateTimeOffset? FinishedAt { get; init; }
 
     [Description("Why the restore failed.")]
-    public RestoreFailure? Failure { get; init; }
+    public JobFault? Failure { get; init; }
 
     [Description(
         "The first 100 ranges of offsets that are not restored, because the backup lacks them. A group whose "
@@ -205,22 +188,4 @@ public sealed record KafkaRestoreStatus : BackupPodsStatus
 
     [Description("Notes about the result, such as gaps in the backup.")]
     public IReadOnlyList<string> Warnings { get; init; } = [];
-}
-
-public sealed record RecordedSource
-{
-    [Required, Description("The location of the backup.")]
-    public BackupStorage Storage { get; init; } = new();
-
-    [Description("The reference to the key of the backup.")]
-    public BackupEncryption? Encryption { get; init; }
-}
-
-public sealed record RestoreFailure
-{
-    [Required, Description("Machine-readable reason, in CamelCase.")]
-    public string Reason { get; init; } = "";
-
-    [Required, Description("What is wrong, and the remedy.")]
-    public string Message { get; init; } = "";
 }

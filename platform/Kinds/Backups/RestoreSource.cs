@@ -1,10 +1,15 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Backups;
 
 /// <summary>The location from which a restore reads, with the Secrets that give access to it. Immutable.</summary>
-public sealed record RestoreSource(BackupStorage Storage, BackupEncryption? Encryption)
+public sealed record RestoreSource(
+    [property: Required, Description("The location of the backup.")] BackupStorage Storage,
+    [property: Description("The reference to the key of the backup.")] BackupEncryption? Encryption
+)
 {
     /// <summary>Returns the source that a restore has once the revision is applied.</summary>
     /// <returns>Null if the restore references a KafkaBackup that is neither in the revision nor live.</returns>

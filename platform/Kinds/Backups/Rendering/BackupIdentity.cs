@@ -12,7 +12,7 @@ internal sealed record BackupIdentity(Resource Resource, BackupPods Spec, string
     : WorkloadIdentity(Resource, Role, $"gitopskafka-{Role}", Uid)
 {
     /// <summary>The source in the live status of a restore. Null for a backup, and if none is recorded.</summary>
-    public RecordedSource? RecordedSource { get; init; } = (Resource as KafkaRestore)?.Status?.Source;
+    public RestoreSource? RecordedSource { get; init; } = (Resource as KafkaRestore)?.Status?.Source;
 
     public ResourceKey Key => ResourceKey.Of(Resource.GetType().Name, Namespace, Resource.Metadata.Name);
 

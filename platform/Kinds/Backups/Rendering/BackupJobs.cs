@@ -24,12 +24,7 @@ public static class BackupJobs
         return new RestoreSettings
         {
             Id = RestoreIdOf(restore),
-            Point = new RestorePoint
-            {
-                Time = spec.Point?.Time,
-                Checkpoint = spec.Point?.Checkpoint,
-                Commit = spec.Point?.Commit,
-            },
+            Point = spec.Point ?? new RestorePoint(),
             Topics = spec.Topics,
             Rename = spec.Rename,
             Groups = spec.Groups,

@@ -72,33 +72,20 @@ public static class BackupStatus
             Partitions = report.Partitions,
             LagRecords = report.LagRecords,
             GapCount = report.GapCount,
-            Gaps = [.. report.Gaps.Select(GapOf)],
+            Gaps = [.. report.Gaps.Select(gap => gap with { DetectedAt = StatusValues.ToSeconds(gap.DetectedAt) })],
             DefectCount = report.DefectCount,
-            Defects = [.. report.Defects.Select(DefectOf)],
+            Defects =
+            [
+                .. report.Defects.Select(defect =>
+                    defect with
+                    {
+                        DetectedAt = StatusValues.ToSeconds(defect.DetectedAt),
+                    }
+                ),
+            ],
             UnapprovedRetention =
                 report.UnapprovedRetention == DurationText.TryParse(spec.Retention) ? spec.Retention : null,
             LastDrill = report.LastDrill is { } drill ? DrillOf(drill) : status.LastDrill,
-        };
-
-    private static GapStatus GapOf(BackupGap gap) =>
-        new()
-        {
-            Topic = gap.Topic,
-            Partition = gap.Partition,
-            FromOffset = gap.FromOffset,
-            ToOffset = gap.ToOffset,
-            DetectedAt = StatusValues.ToSeconds(gap.DetectedAt),
-        };
-
-    private static DefectStatus DefectOf(BackupDefect defect) =>
-        new()
-        {
-            Topic = defect.Topic,
-            Partition = defect.Partition,
-            FromOffset = defect.FromOffset,
-            ToOffset = defect.ToOffset,
-            Problem = defect.Problem,
-            DetectedAt = StatusValues.ToSeconds(defect.DetectedAt),
         };
 
     private static DrillStatus DrillOf(DrillReport drill) =>
@@ -180,7 +167,7 @@ public static class BackupStatus
     private static CheckResult CheckRecoveryPoint(
         KafkaBackupSpec spec,
         RecoveryPoint last,
-        IReadOnlyList<DefectStatus> defects,
+        IReadOnlyList<BackupDefect> defects,
         BackupReport? report,
         DateTimeOffset now
     )

@@ -20,6 +20,11 @@ public static class RestoreStatus
 
     private const int MaxMissingRanges = 100;
 
+    private static readonly JobFault NoCause = new(
+        BackupReasons.RestoreInvalid,
+        "the pod reported no cause; see its log"
+    );
+
     /// <param name="restore">The live resource, with the latest status whose events were published.</param>
     public static StatusUpdate Next(
         KubeObject live,
@@ -52,26 +57,20 @@ public static class RestoreStatus
     public static PlatformEvent.RestoreFinished Abandoned(KafkaRestore restore, bool remainsFenced)
     {
         var failure = remainsFenced
-            ? new RestoreFailure
-            {
-                Reason = FenceRemains,
-                Message =
-                    "the pod was deleted before it could remove the ACLs that deny access to the topics; create the "
-                    + "restore again with the same name and spec, and let it finish or delete it in the background",
-            }
-            : new RestoreFailure
-            {
-                Reason = BackupReasons.RestoreCanceled,
-                Message = "the resource was deleted before the restore had ended",
-            };
+            ? new JobFault(
+                FenceRemains,
+                "the pod was deleted before it could remove the ACLs that deny access to the topics; create the "
+                    + "restore again with the same name and spec, and let it finish or delete it in the background"
+            )
+            : new JobFault(BackupReasons.RestoreCanceled, "the resource was deleted before the restore had ended");
         var status = restore.Status ?? new KafkaRestoreStatus();
         return FinishedEvent(restore, status with { Failure = failure }, wasAlreadyCompleted: false);
     }
 
     /// <returns>Null if the restore references no KafkaBackup, or if a related resource is missing.</returns>
-    private static RecordedSource? SourceOf(KafkaRestore restore, ObservedState observed) =>
+    private static RestoreSource? SourceOf(KafkaRestore restore, ObservedState observed) =>
         BackupInputs.Find(BackupIdentity.Of(restore), observed) is { Source: not null } inputs
-            ? new RecordedSource { Storage = inputs.Storage, Encryption = inputs.Encryption }
+            ? new RestoreSource(inputs.Storage, inputs.Encryption)
             : null;
 
     private static KafkaRestoreStatus WithReport(KafkaRestoreStatus status, RestoreReport report, JobFault? fault)
@@ -94,7 +93,7 @@ public static class RestoreStatus
             Fenced = report.IsFenced,
             StartedAt = StatusValues.ToSeconds(report.StartedAt),
             FinishedAt = StatusValues.ToSeconds(report.FinishedAt),
-            Failure = report.Phase == RestorePhase.Failed ? FailureOf(fault) : null,
+            Failure = report.Phase == RestorePhase.Failed ? fault ?? NoCause : null,
             Missing = report.Missing.Count > 0 ? [.. report.Missing.Take(MaxMissingRanges)] : null,
             MissingRanges = report.Missing.Count > 0 ? report.Missing.Count : null,
             UntouchedTopics = report.UntouchedTopics,
@@ -109,28 +108,19 @@ public static class RestoreStatus
         return report.TotalRecords > 0 ? $"{(long)(100m * report.RestoredRecords / report.TotalRecords)}%" : null;
     }
 
-    private static RestoreFailure FailureOf(JobFault? fault) =>
-        new()
-        {
-            Reason = fault?.Reason ?? BackupReasons.RestoreInvalid,
-            Message = fault?.Message ?? "the pod reported no cause; see its log",
-        };
-
     /// <summary>Returns why an ended restore is not a success, or null.</summary>
-    private static RestoreFailure? ProblemOf(KafkaRestoreStatus status)
+    private static JobFault? ProblemOf(KafkaRestoreStatus status)
     {
         if (
             status
             is not { Failure: null, Phase: RestorePhase.Completed, Missing: { } missing, MissingRanges: { } total }
         )
             return status.Failure;
-        return new RestoreFailure
-        {
-            Reason = RestoreIncomplete,
-            Message =
-                $"the backup is incomplete, so the restore completed without {MissingRange.Summarize(missing, total)}; "
-                + "delete this resource to accept the loss, or repair the backup and restore those topics again",
-        };
+        return new JobFault(
+            RestoreIncomplete,
+            $"the backup is incomplete, so the restore completed without {MissingRange.Summarize(missing, total)}; "
+                + "delete this resource to accept the loss, or repair the backup and restore those topics again"
+        );
     }
 
     private static Health HealthOf(
