@@ -1,5 +1,4 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
 using GitOpsKafka.Platform.Resources;
@@ -12,20 +11,18 @@ internal static class HttpAccessRules
 {
     public static IEnumerable<Rule> All { get; } =
     [
-        Rule.State<Resource>(
-                "RP-140",
-                Severity.Deny,
-                "A proxy or registry of a secured cluster declares its authentication",
-                "Otherwise every pod could use its permissions in Kafka. A cluster counts as secured if it has an "
-                    + "authorizer, or if the pods log in with a userRef.",
-                Check
-            )
-            .For(RestProxy.KindName, SchemaRegistry.KindName),
+        HttpServiceRule.Deny(
+            "RP-140",
+            "A proxy or registry of a secured cluster declares its authentication",
+            "Otherwise every pod could use its permissions in Kafka. A cluster counts as secured if it has an "
+                + "authorizer, or if the pods log in with a userRef.",
+            Check
+        ),
     ];
 
-    private static IEnumerable<Finding> Check(Resource resource, RuleInput input)
+    private static IEnumerable<Finding> Check(KarapaceIdentity service, RuleInput input)
     {
-        var spec = KarapaceIdentity.Of(resource)!.Spec;
+        var (resource, spec) = (service.Resource, service.Spec);
         var path = FieldPath.Spec.Field("authentication");
         if (spec.DeclaredAuthentication is { Type: HttpAuthenticationType.None, Users: not null })
             yield return Finding.Forbidden(path.Field("users"), "the type none checks no password; remove one of them");

@@ -17,14 +17,12 @@ internal static class HttpOptionRules
 
     public static IEnumerable<Rule> All { get; } =
     [
-        Rule.State<Resource>(
-                "RP-132",
-                Severity.Deny,
-                "The options in spec.expose are valid and match its type",
-                "Without a host there is no Ingress, and only a load balancer restricts the sources of connections.",
-                (resource, _) => SpecOf(resource).Expose is { } exposure ? CheckExposure(exposure) : []
-            )
-            .For(RestProxy.KindName, SchemaRegistry.KindName),
+        HttpServiceRule.Deny(
+            "RP-132",
+            "The options in spec.expose are valid and match its type",
+            "Without a host there is no Ingress, and only a load balancer restricts the sources of connections.",
+            (service, _) => service.Spec.Expose is { } exposure ? CheckExposure(exposure) : []
+        ),
         Rule.Transition<Resource>(
                 "RP-133",
                 Severity.Deny,
@@ -33,14 +31,12 @@ internal static class HttpOptionRules
                 (old, resource, _) => CheckClassUnchanged(old, SpecOf(resource).Expose)
             )
             .For(RestProxy.KindName, SchemaRegistry.KindName),
-        Rule.State<Resource>(
-                "RP-134",
-                Severity.Deny,
-                "No option is set that this kind ignores",
-                "A REST proxy has no list of users, and Karapace has no JMX exporter.",
-                (resource, _) => CheckIgnoredOptions(SpecOf(resource))
-            )
-            .For(RestProxy.KindName, SchemaRegistry.KindName),
+        HttpServiceRule.Deny(
+            "RP-134",
+            "No option is set that this kind ignores",
+            "A REST proxy has no list of users, and Karapace has no JMX exporter.",
+            (service, _) => CheckIgnoredOptions(service.Spec)
+        ),
     ];
 
     private static HttpService SpecOf(Resource resource) => KarapaceIdentity.Of(resource)!.Spec;

@@ -1,7 +1,6 @@
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -17,32 +16,19 @@ internal static class HttpServerRules
 
     private const int MaxPort = 65_535;
 
-    private const string PortTitle = "The port is between 1024 and 65535";
-
-    private const string PortWhy = "The pods run without the privilege to open a port below 1024.";
-
-    private const string TlsTitle = "TLS has a certificate, a key and, for client certificates, a CA";
-
-    private const string TlsWhy = "The pods would fail to start, or would reject every client.";
-
-    private const string SecretsTitle = "The configuration contains no literal secrets";
-
-    private const string SecretsWhy =
-        "Anyone who can read the manifest, the audit log or the pod's environment variables would see the secret.";
-
-    private const string CleartextTitle = "Authentication uses TLS, unless allowCleartext is set";
-
-    private const string CleartextWhy = "Every request of a client, and of GitOpsKafka, contains a password.";
-
     public static IEnumerable<Rule> All { get; } =
     [
-        Rule.State<RestProxy>("RP-01", Severity.Deny, PortTitle, PortWhy, (proxy, input) => CheckPort(proxy.Spec.Port)),
-        Rule.State<SchemaRegistry>("RP-01", Severity.Deny, PortTitle, PortWhy, (registry, input) =>
-            CheckPort(registry.Spec.Port)
+        HttpServiceRule.Deny(
+            "RP-01",
+            "The port is between 1024 and 65535",
+            "The pods run without the privilege to open a port below 1024.",
+            (service, _) => CheckPort(service.Port)
         ),
-        Rule.State<RestProxy>("RP-02", Severity.Deny, TlsTitle, TlsWhy, (proxy, input) => CheckTls(proxy.Spec.Tls)),
-        Rule.State<SchemaRegistry>("RP-02", Severity.Deny, TlsTitle, TlsWhy, (registry, input) =>
-            CheckTls(registry.Spec.Tls)
+        HttpServiceRule.Deny(
+            "RP-02",
+            "TLS has a certificate, a key and, for client certificates, a CA",
+            "The pods would fail to start, or would reject every client.",
+            (service, _) => CheckTls(service.Spec.Tls)
         ),
         Rule.State<SchemaRegistry>(
             "RP-101",
@@ -51,17 +37,17 @@ internal static class HttpServerRules
             "Without spec.authentication.users, no client could log in.",
             (registry, input) => CheckUsers(registry.Spec.Authentication)
         ),
-        Rule.State<RestProxy>("RP-102", Severity.Deny, SecretsTitle, SecretsWhy, (proxy, input) =>
-            CheckNoLiteralSecrets(proxy.Spec)
+        HttpServiceRule.Deny(
+            "RP-102",
+            "The configuration contains no literal secrets",
+            "Anyone who can read the manifest, the audit log or the pod's environment variables would see the secret.",
+            (service, _) => CheckNoLiteralSecrets(service.Spec)
         ),
-        Rule.State<SchemaRegistry>("RP-102", Severity.Deny, SecretsTitle, SecretsWhy, (registry, input) =>
-            CheckNoLiteralSecrets(registry.Spec)
-        ),
-        Rule.State<RestProxy>("RP-105", Severity.Deny, CleartextTitle, CleartextWhy, (proxy, input) =>
-            CheckCleartext(proxy.Spec)
-        ),
-        Rule.State<SchemaRegistry>("RP-105", Severity.Deny, CleartextTitle, CleartextWhy, (registry, input) =>
-            CheckCleartext(registry.Spec)
+        HttpServiceRule.Deny(
+            "RP-105",
+            "Authentication uses TLS, unless allowCleartext is set",
+            "Every request of a client, and of GitOpsKafka, contains a password.",
+            (service, _) => CheckCleartext(service.Spec)
         ),
     ];
 

@@ -17,14 +17,12 @@ internal static class KarapaceConfigRules
 
     public static IEnumerable<Rule> All { get; } =
     [
-        Rule.State<Resource>(
-                "RP-131",
-                Severity.Deny,
-                "Karapace accepts the configuration",
-                "Karapace fails on an invalid value. It ignores an unknown key, which causes only a warning.",
-                (resource, _) => Check(resource)
-            )
-            .For(RestProxy.KindName, SchemaRegistry.KindName),
+        HttpServiceRule.Deny(
+            "RP-131",
+            "Karapace accepts the configuration",
+            "Karapace fails on an invalid value. It ignores an unknown key, which causes only a warning.",
+            (service, _) => Check(service.Resource)
+        ),
     ];
 
     private static IEnumerable<Finding> Check(Resource resource) =>

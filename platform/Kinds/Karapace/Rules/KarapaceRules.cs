@@ -17,16 +17,6 @@ namespace GitOpsKafka.Platform.Kinds.Karapace.Rules;
 /// </summary>
 internal static class KarapaceRules
 {
-    private const string SupportedTitle = "Only features that Karapace supports are configured";
-
-    private const string SupportedWhy =
-        "An unsupported option would be silently ignored, or would stop the pods from working.";
-
-    private const string ModeTitle = "The mode is READWRITE";
-
-    private const string ModeWhy =
-        "Karapace supports no other mode, so the registry would still accept writes as usual.";
-
     public static IEnumerable<Rule> All { get; } =
     [
         Rule.State<RestProxy>(
@@ -36,27 +26,37 @@ internal static class KarapaceRules
             "Karapace accepts requests from every origin, so the list of origins would restrict nothing.",
             (proxy, input) => CheckNoCors(proxy.Spec)
         ),
-        Rule.State<RestProxy>("RP-103", Severity.Deny, SupportedTitle, SupportedWhy, (proxy, input) =>
-            [.. CheckNoJvmOptions(proxy.Spec), .. CheckProxyFeatures(proxy.Spec)]
+        HttpServiceRule.Deny(
+            "RP-103",
+            "Only features that Karapace supports are configured",
+            "An unsupported option would be silently ignored, or would stop the pods from working.",
+            (service, _) =>
+                CheckNoJvmOptions(service.Spec)
+                    .Concat(
+                        service.Spec is RestProxySpec proxy
+                            ? CheckProxyFeatures(proxy)
+                            : CheckRegistryFeatures((SchemaRegistrySpec)service.Spec)
+                    )
         ),
-        Rule.State<SchemaRegistry>("RP-103", Severity.Deny, SupportedTitle, SupportedWhy, (registry, input) =>
-            [.. CheckNoJvmOptions(registry.Spec), .. CheckRegistryFeatures(registry.Spec)]
+        HttpServiceRule.Deny(
+            "RP-104",
+            "Configuration keys that GitOpsKafka manages are not set",
+            "Each key becomes an environment variable of the pods, "
+                + "and Kubernetes does not accept the same variable twice.",
+            CheckManagedKeys
         ),
-        Rule.State<Resource>(
-                "RP-104",
-                Severity.Deny,
-                "Configuration keys that GitOpsKafka manages are not set",
-                "Each key becomes an environment variable of the pods, "
-                    + "and Kubernetes does not accept the same variable twice.",
-                CheckManagedKeys
-            )
-            .For(RestProxy.KindName, SchemaRegistry.KindName),
         Mode<SchemaRegistry>(registry => registry.Spec.Mode),
     ];
 
     public static Rule Mode<T>(Func<T, SchemaMode?> modeOf)
         where T : Resource =>
-        Rule.State<T>("SR-10", Severity.Deny, ModeTitle, ModeWhy, (resource, _) => CheckMode(modeOf(resource)));
+        Rule.State<T>(
+            "SR-10",
+            Severity.Deny,
+            "The mode is READWRITE",
+            "Karapace supports no other mode, so the registry would still accept writes as usual.",
+            (resource, _) => CheckMode(modeOf(resource))
+        );
 
     private static IEnumerable<Finding> CheckNoCors(RestProxySpec spec)
     {
@@ -141,9 +141,9 @@ internal static class KarapaceRules
     /// Finds keys and variables that conflict with a generated environment variable. Some variables depend on the
     /// cluster, the user or the registry, and are checked only if that resource is known.
     /// </summary>
-    private static IEnumerable<Finding> CheckManagedKeys(Resource resource, RuleInput input)
+    private static IEnumerable<Finding> CheckManagedKeys(KarapaceIdentity identity, RuleInput input)
     {
-        var (identity, related) = (KarapaceIdentity.Of(resource)!, input.Related);
+        var (resource, related) = (identity.Resource, input.Related);
         var dependencies = new KarapaceRelatedResources(
             related.FindSiblingCluster(resource, identity.Spec.ClusterRef.Name) ?? new KafkaCluster(),
             identity.Spec.UserRef is { } user ? related.FindSibling<KafkaUser>(resource, user.Name) : null,

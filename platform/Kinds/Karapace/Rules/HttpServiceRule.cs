@@ -1,0 +1,22 @@
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
+using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Karapace.Rules;
+
+/// <summary>Creates the state rules that apply to both a RestProxy and a SchemaRegistry.</summary>
+internal static class HttpServiceRule
+{
+    public static Rule Deny(
+        string id,
+        string title,
+        string why,
+        Func<KarapaceIdentity, RuleInput, IEnumerable<Finding>> check
+    ) =>
+        Rule.State<Resource>(id, Severity.Deny, title, why, (resource, input) =>
+                check(KarapaceIdentity.Of(resource)!, input)
+            )
+            .For(RestProxy.KindName, SchemaRegistry.KindName);
+}
