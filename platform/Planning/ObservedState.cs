@@ -67,6 +67,10 @@ public sealed record ObservedState(
     /// <summary>Also returns null if the type was not observed, as in a view that only displays pods.</summary>
     internal KubeObject? FindIfObserved(ObjectKey key) => Objects.GetValueOrDefault(key.Type)?.GetValueOrDefault(key);
 
+    /// <summary>Returns a live resource, or null if it is missing, cannot be parsed or was not observed.</summary>
+    internal Resource? ReadIfObserved(ResourceKey key) =>
+        FindIfObserved(ResourceKinds.ObjectOf(key)) is { } live ? LiveRelatedResources.Read(live) : null;
+
     /// <summary>
     /// Returns all live objects of the type. An unobserved one of <see cref="OptionalTypes"/> has none.
     /// </summary>

@@ -20,9 +20,7 @@ public static class ExternalClusterExtensions
 
     /// <summary>Returns the live cluster, or null if it does not exist, is unreadable or was not observed.</summary>
     public static ExternalKafkaCluster? FindExternalCluster(this ObservedState observed, ResourceKey key) =>
-        key.Kind == ExternalKafkaCluster.KindName && observed.Objects.ContainsKey(ResourceKinds.ExternalClusters)
-            ? new LiveRelatedResources(observed).Find(key) as ExternalKafkaCluster
-            : null;
+        observed.ReadIfObserved(key) as ExternalKafkaCluster;
 
     /// <summary>Returns the ID that the cluster must report, or null before the first connection.</summary>
     public static string? PinnedId(this ExternalKafkaCluster cluster) =>

@@ -22,11 +22,8 @@ public static class ExternalServiceExtensions
 
     /// <summary>Returns the live service, or null if it does not exist, is unreadable or was not observed.</summary>
     public static ExternalService? FindExternalService(this ObservedState observed, ResourceKey key) =>
-        IsObserved(observed, key) ? observed.Find(ResourceKinds.ObjectOf(key))?.ReadExternalService() : null;
+        observed.ReadIfObserved(key) as ExternalService;
 
     /// <summary>Returns the part of the spec that both kinds have.</summary>
     public static ExternalServiceSpec CommonSpec(this ExternalService service) => service.Common;
-
-    private static bool IsObserved(ObservedState observed, ResourceKey key) =>
-        observed.Objects.ContainsKey(ResourceKinds.Get(key.Kind).Type);
 }

@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Karapace;
 
@@ -42,7 +41,7 @@ internal sealed record KarapaceObjects(ImmutableArray<ChildDifference> Outdated,
     /// </returns>
     public static KarapaceRelatedResources? FindRelated(KarapaceIdentity identity, ObservedState observed)
     {
-        var referenced = KarapaceRelatedResources.ReferencedKeys(identity).Select(key => Find(key, observed)).ToList();
+        var referenced = KarapaceRelatedResources.ReferencedKeys(identity).Select(observed.ReadIfObserved).ToList();
         return referenced.Contains(null)
             ? null
             : new KarapaceRelatedResources(
@@ -50,17 +49,5 @@ internal sealed record KarapaceObjects(ImmutableArray<ChildDifference> Outdated,
                 referenced.OfType<KafkaUser>().SingleOrDefault(),
                 referenced.OfType<SchemaRegistry>().SingleOrDefault()
             );
-    }
-
-    private static Resource? Find(ResourceKey key, ObservedState observed)
-    {
-        if (observed.FindIfObserved(ResourceKinds.ObjectOf(key)) is not { } live)
-            return null;
-        return key.Kind switch
-        {
-            KafkaCluster.KindName => ResourceJson.TryRead<KafkaCluster>(live.Json),
-            KafkaUser.KindName => ResourceJson.TryRead<KafkaUser>(live.Json),
-            _ => ResourceJson.TryRead<SchemaRegistry>(live.Json),
-        };
     }
 }

@@ -17,7 +17,7 @@ public static class KarapaceStatus
     /// <param name="work">The work that a worker is doing for the resource, or null if there is none.</param>
     /// <returns>Null if the resource cannot be deserialized.</returns>
     public static StatelessPodsStatus? Of(KubeObject live, ObservedState observed, Work? work, DateTimeOffset now) =>
-        Read(live) is { } resource && KarapaceIdentity.Of(resource, live.Uid) is { } identity
+        LiveRelatedResources.Read(live) is { } resource && KarapaceIdentity.Of(resource, live.Uid) is { } identity
             ? Of(live, identity, observed, work, now)
             : null;
 
@@ -77,11 +77,6 @@ public static class KarapaceStatus
         var current = service.Text("loadBalancerClass");
         return current == exposure.Class ? null : current ?? "";
     }
-
-    private static Resource? Read(KubeObject live) =>
-        live.Key.Type == ResourceKinds.Registries
-            ? ResourceJson.TryRead<SchemaRegistry>(live.Json)
-            : ResourceJson.TryRead<RestProxy>(live.Json);
 
     /// <summary>
     /// Returns the health while no worker is known to be applying a change. A generation becomes ready only after all

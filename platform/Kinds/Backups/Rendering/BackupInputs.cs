@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Backups.Rules;
 using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -41,14 +40,7 @@ internal sealed record BackupInputs(
     /// <returns>Null while a related resource does not exist, cannot be read or was not observed.</returns>
     public static BackupInputs? Find(BackupIdentity identity, ObservedState observed)
     {
-        if (FindRelated(identity, observed) is not { } inputs)
-            return null;
-        return inputs with { Journal = (identity.Spec as KafkaRestoreSpec)?.Journal };
-    }
-
-    private static BackupInputs? FindRelated(BackupIdentity identity, ObservedState observed)
-    {
-        if (FindCluster(identity.ClusterKey, observed) is not { } cluster)
+        if (observed.ReadIfObserved(identity.ClusterKey) is not { } cluster)
             return null;
 
         if (identity.Spec is KafkaBackupSpec backup)
@@ -59,10 +51,14 @@ internal sealed record BackupInputs(
         }
 
         var restore = (KafkaRestoreSpec)identity.Spec;
+        var own = new BackupInputs(cluster, restore.Storage ?? new BackupStorage(), restore.Encryption, null, [])
+        {
+            Journal = restore.Journal,
+        };
         if (restore.BackupRef is null)
-            return new BackupInputs(cluster, restore.Storage ?? new BackupStorage(), restore.Encryption, null, []);
+            return own;
 
-        if (Read<KafkaBackup>(ReferencedKeys(identity)[1], observed) is not { } source)
+        if (observed.ReadIfObserved(ReferencedKeys(identity)[1]) is not KafkaBackup source)
             return null;
 
         // The restore's journal and its fence are recorded in the location where it began. It follows new credentials
@@ -70,14 +66,19 @@ internal sealed record BackupInputs(
         return
             identity.RecordedSource is { } recorded
             && StorageField.LocationOf(recorded.Storage) != StorageField.LocationOf(source.Spec.Storage)
-            ? new BackupInputs(cluster, recorded.Storage, recorded.Encryption, source, [])
-            : new BackupInputs(cluster, source.Spec.Storage, source.Spec.Encryption, source, []);
+            ? own with
+            {
+                Storage = recorded.Storage,
+                Encryption = recorded.Encryption,
+                Source = source,
+            }
+            : own with
+            {
+                Storage = source.Spec.Storage,
+                Encryption = source.Spec.Encryption,
+                Source = source,
+            };
     }
-
-    private static Resource? FindCluster(ResourceKey key, ObservedState observed) =>
-        key.Kind == ExternalKafkaCluster.KindName
-            ? Read<ExternalKafkaCluster>(key, observed)
-            : Read<KafkaCluster>(key, observed);
 
     private static ImmutableArray<string> SchemaTopicsOf(BackupIdentity identity, ObservedState observed) =>
         [
@@ -89,8 +90,4 @@ internal sealed record BackupInputs(
                 .Distinct(StringComparer.Ordinal)
                 .Order(StringComparer.Ordinal),
         ];
-
-    private static T? Read<T>(ResourceKey key, ObservedState observed)
-        where T : Resource =>
-        observed.FindIfObserved(ResourceKinds.ObjectOf(key)) is { } live ? ResourceJson.TryRead<T>(live.Json) : null;
 }
