@@ -101,7 +101,7 @@ public abstract class KindObserver<TView> : KindObserver
         ViewRefresh refresh,
         TView? previous,
         CancellationToken cancellationToken
-    ) => ObserveAsync(refresh.Server, cancellationToken);
+    ) => PreviewAsync(refresh.Server, refresh.Live, cancellationToken);
 
     internal sealed override async Task<object> ObserveViewAsync(
         ResourceKey server,

@@ -25,12 +25,6 @@ internal sealed class LogLevelObserver(IKafkaAdminProvider kafka) : KindObserver
     public override Task<LoggersView> ObserveAsync(ResourceKey server, CancellationToken cancellationToken) =>
         Task.FromResult(new LoggersView(ImmutableDictionary<string, ImmutableSortedDictionary<string, string>>.Empty));
 
-    public override Task<LoggersView> RefreshAsync(
-        ViewRefresh refresh,
-        LoggersView? previous,
-        CancellationToken cancellationToken
-    ) => PreviewAsync(refresh.Server, refresh.Live, cancellationToken);
-
     public override async Task<LoggersView> PreviewAsync(
         ResourceKey server,
         ObservedState live,

@@ -44,12 +44,6 @@ internal class GroupObserver(IKafkaAdminProvider kafka) : KindObserver<GroupConf
         return new GroupConfigsView([]);
     }
 
-    public override Task<GroupConfigsView> RefreshAsync(
-        ViewRefresh refresh,
-        GroupConfigsView? previous,
-        CancellationToken cancellationToken
-    ) => PreviewAsync(refresh.Server, refresh.Live, cancellationToken);
-
     public override async Task<GroupConfigsView> PreviewAsync(
         ResourceKey server,
         ObservedState live,
