@@ -21,7 +21,6 @@ internal sealed class SchemaController(
     DependentDeleter deleter,
     StatusWriter status,
     IKafkaAdminProvider kafka,
-    SubjectWriter subjects,
     SubjectLevelGuard levels,
     SchemaIdTracker ids,
     PolicyReader policies,
@@ -42,7 +41,9 @@ internal sealed class SchemaController(
         )
         ?? await deleter.DeleteFromParentAsync(
             run,
-            (registry, effect) => subjects.WriteAsync(registry, null, effect, cancellationToken),
+            async (registry, effect) =>
+                effect is SchemaEffect.DeleteSubject delete
+                && await kafka.ForRegistry(registry).DeleteAsync(delete.Subject, cancellationToken),
             cancellationToken
         );
 
@@ -115,14 +116,23 @@ internal sealed class SchemaController(
         var setsLevelFirst = effects is [SchemaEffect.SetCompatibility, SchemaEffect.RegisterSchema];
         async Task<bool> WriteAsync(Effect effect)
         {
-            if (setsLevelFirst && effect is SchemaEffect.SetCompatibility)
-                await levels.CheckAsync(schema, observed, cancellationToken);
+            var registry = kafka.ForRegistry(schema.RegistryKey);
+            if (effect is SchemaEffect.SetCompatibility set)
+            {
+                if (setsLevelFirst)
+                    await levels.CheckAsync(schema, observed, cancellationToken);
+                await registry.SetCompatibilityAsync(set.Subject, set.Level, cancellationToken);
+                return true;
+            }
+
+            if (effect is not SchemaEffect.RegisterSchema)
+                return false;
             try
             {
-                return await subjects.WriteAsync(schema.RegistryKey, schema, effect, cancellationToken);
+                await registry.RegisterAsync(schema, cancellationToken);
+                return true;
             }
-            catch (ServerApiException failure)
-                when (failure.IsRejection && setsLevelFirst && effect is SchemaEffect.RegisterSchema)
+            catch (ServerApiException failure) when (failure.IsRejection && setsLevelFirst)
             {
                 run.Record(await levels.RestoreAsync(schema, state, cancellationToken));
                 throw;

@@ -11,7 +11,6 @@ internal static class SchemaModule
     public static IServiceCollection AddSchemaModule(this IServiceCollection services) =>
         services
             .AddKindController<SchemaController>()
-            .AddSingleton<SubjectWriter>()
             .AddSingleton<SubjectLevelGuard>()
             .AddSingleton<IClientReader, SubjectClientReader>()
             .AddSingleton<SchemaIdTracker>()
