@@ -8,41 +8,29 @@ namespace GitOpsKafka.Backup.Capture;
 /// where a consumer writes, so every partition must reach the high watermark that was read after the offsets. It uses
 /// no clock and no I/O. See decision 0044.
 /// </summary>
-internal sealed class GroupHoldback
+/// <param name="previous">The last checkpoint, complete or not. Null if there is none.</param>
+/// <param name="round">The finished round.</param>
+internal sealed class GroupHoldback(Checkpoint? previous, RoundPlan round)
 {
-    private readonly Checkpoint? _previous;
-    private readonly RoundPlan _plan;
-
     /// <summary>The partitions whose log is still that of the last checkpoint, with their state in it.</summary>
-    private readonly Dictionary<PartitionId, (PartitionPlan Plan, PartitionState Before)> _continued = [];
-
-    /// <param name="previous">The last checkpoint, complete or not. Null if there is none.</param>
-    /// <param name="plan">The finished round.</param>
-    public GroupHoldback(Checkpoint? previous, RoundPlan plan)
-    {
-        _previous = previous;
-        _plan = plan;
-        foreach (var partition in plan.Partitions)
-        {
-            if (partition is { WasTruncated: false, Previous: { } before })
-                _continued[partition.Cut.Live.Id] = (partition, before);
-        }
-    }
+    private readonly Dictionary<PartitionId, (PartitionPlan Plan, PartitionState Before)> _continued = round
+        .Partitions.Where(partition => partition is { WasTruncated: false, Previous: not null })
+        .ToDictionary(partition => partition.Cut.Live.Id, partition => (partition, partition.Previous!));
 
     /// <summary>Returns the checkpoint with the newest offsets that are safe.</summary>
     /// <param name="draft">The checkpoint with the offsets of the cut.</param>
     public Checkpoint Apply(Checkpoint draft)
     {
-        var unreachable = _plan.Partitions.FirstOrDefault(partition =>
+        var unreachable = round.Partitions.FirstOrDefault(partition =>
             partition.Cut.Failure is not null || WasPurged(partition.Cut.Live.Id, partition.OvertakenTo, draft.Groups)
         );
-        var behind = _plan.Partitions.Where(plan => plan.State.NextOffset < plan.Cut.HighWatermark).ToList();
+        var behind = round.Partitions.Where(plan => plan.State.NextOffset < plan.Cut.HighWatermark).ToList();
         if ((unreachable ?? behind.FirstOrDefault()) is not { } cause)
             return draft;
 
-        var earlier = _previous?.HeldGroups ?? new HeldGroups(draft.Time, Partition: "", _previous?.Time);
+        var earlier = previous?.HeldGroups ?? new HeldGroups(draft.Time, Partition: "", previous?.Time);
         var held = earlier with { Partition = $"{cause.Cut.Live.Id}", Pending = Advance(earlier.Pending) };
-        var safe = KeepContinued(_previous?.Groups ?? []);
+        var safe = KeepContinued(previous?.Groups ?? []);
         if (held.Pending is { Watermarks: [] } reached)
         {
             safe = reached.Groups;

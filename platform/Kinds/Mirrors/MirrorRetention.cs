@@ -14,7 +14,7 @@ namespace GitOpsKafka.Platform.Kinds.Mirrors;
 /// Compares the retention times of the topics of each mirror that a plan affects. Records keep their timestamps, so a
 /// target with a shorter retention deletes records that the source still has. Immutable.
 /// </summary>
-public sealed class MirrorRetention
+public sealed class MirrorRetention(Plan plan, Revision revision, ObservedState observed)
 {
     private const string RetentionKey = "retention.ms";
     private const string SizeKey = "retention.bytes";
@@ -24,26 +24,9 @@ public sealed class MirrorRetention
         TopicDefaults.Of(new Dictionary<string, string>())
     )!.Value;
 
-    private readonly Plan _plan;
-    private readonly Revision _revision;
-    private readonly ObservedState _observed;
-    private readonly LiveRelatedResources _live;
-    private readonly HashSet<ResourceKey> _changed;
-    private readonly HashSet<ResourceKey> _deleted;
-
-    public MirrorRetention(Plan plan, Revision revision, ObservedState observed)
-    {
-        _plan = plan;
-        _revision = revision;
-        _observed = observed;
-        _live = new LiveRelatedResources(observed);
-        var byDeletion = plan.Changes.ToLookup(
-            change => change.Operation == ChangeOperation.Delete,
-            change => change.Key
-        );
-        _changed = [.. byDeletion[false]];
-        _deleted = [.. byDeletion[true]];
-    }
+    private readonly LiveRelatedResources _live = new(observed);
+    private readonly HashSet<ResourceKey> _changed = KeysOf(plan, areDeleted: false);
+    private readonly HashSet<ResourceKey> _deleted = KeysOf(plan, areDeleted: true);
 
     /// <summary>Returns the live clusters whose <see cref="RetentionView"/> the comparison can use.</summary>
     public IEnumerable<ResourceKey> FindClusters() =>
@@ -65,10 +48,10 @@ public sealed class MirrorRetention
 
     /// <summary>Returns one sentence for each new mirror whose source was not queried.</summary>
     public IEnumerable<string> FindUnchecked() =>
-        from change in _plan.Changes
+        from change in plan.Changes
         where change.Operation == ChangeOperation.Create
         let mirror = change.Desired?.Value as KafkaMirror
-        where mirror is not null && !_observed.ViewsOf<RetentionView>().ContainsKey(mirror.SourceKey)
+        where mirror is not null && !observed.ViewsOf<RetentionView>().ContainsKey(mirror.SourceKey)
         where mirror!.SourceKey.Kind != KafkaCluster.KindName || _live.Find(mirror.SourceKey) is not null
         select $"{mirror!.SourceKey} may have topics with a longer retention than the target of {mirror.Key}";
 
@@ -203,6 +186,13 @@ public sealed class MirrorRetention
     private static string Format(long milliseconds) =>
         milliseconds == TopicRetention.Unlimited ? "unlimited" : Print.Duration(milliseconds);
 
+    private static HashSet<ResourceKey> KeysOf(Plan planned, bool areDeleted) =>
+        [
+            .. from change in planned.Changes
+            where (change.Operation == ChangeOperation.Delete) == areDeleted
+            select change.Key,
+        ];
+
     /// <returns>Null if the configuration does not determine the retention.</returns>
     internal static long? MillisecondsOf(IReadOnlyDictionary<string, string> config)
     {
@@ -220,7 +210,7 @@ public sealed class MirrorRetention
             if (Find(mirror.ConnectKey) is not KafkaConnect { Spec.ClusterRef: { } reference })
                 continue;
             var target = ResourceKey.Of(KafkaCluster.KindName, mirror.Metadata.Namespace, reference.Name);
-            var changesTopic = _plan.Changes.Any(change =>
+            var changesTopic = plan.Changes.Any(change =>
                 change.Desired?.Value is KafkaTopic topic
                 && (topic.ClusterKey == target || topic.ClusterKey == mirror.SourceKey)
             );
@@ -268,7 +258,7 @@ public sealed class MirrorRetention
     /// <summary>Returns the retention after the plan. What Kafka reports applies unless the plan changes it.</summary>
     private Dictionary<string, TopicRetention> RetentionIn(ResourceKey cluster)
     {
-        var view = _observed.ViewsOf<RetentionView>().GetValueOrDefault(cluster);
+        var view = observed.ViewsOf<RetentionView>().GetValueOrDefault(cluster);
         var topics = view?.Topics.ToDictionary(StringComparer.Ordinal) ?? new(StringComparer.Ordinal);
         var defaults = DefaultsOf(cluster);
         foreach (var topic in All<KafkaTopic>().Where(topic => topic.ClusterKey == cluster))
@@ -292,11 +282,11 @@ public sealed class MirrorRetention
     private Dictionary<string, string> DefaultsOf(ResourceKey cluster) =>
         Find(cluster) is KafkaCluster managed ? TopicDefaults.Of(SettingComparison.ConfigOf(managed.Spec.Config)) : [];
 
-    private Resource? Find(ResourceKey key) => _revision.Resources.GetValueOrDefault(key)?.Value ?? _live.Find(key);
+    private Resource? Find(ResourceKey key) => revision.Resources.GetValueOrDefault(key)?.Value ?? _live.Find(key);
 
     private IEnumerable<T> All<T>()
         where T : Resource =>
-        _revision
+        revision
             .Resources.Values.Select(desired => desired.Value)
             .OfType<T>()
             .UnionBy(_live.InAllNamespaces(typeof(T).Name).OfType<T>(), resource => resource.Key)
