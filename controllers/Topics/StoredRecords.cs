@@ -35,10 +35,6 @@ internal sealed class StoredRecords(IKafkaAdminProvider kafka, TopicClientReader
         }
     }
 
-    /// <summary>Returns whether Kafka has confirmed that no partition has a record.</summary>
-    public Task<bool> IsEmptyAsync(ResourceKey cluster, TopicView topic, CancellationToken cancellationToken) =>
-        kafka.For(cluster).AreEmptyAsync([topic], cancellationToken);
-
     private async Task<string> DescribeTopicAsync(KafkaTopic topic, CancellationToken cancellationToken)
     {
         var (cluster, name) = (topic.ClusterKey, topic.TopicName);

@@ -23,7 +23,6 @@ namespace GitOpsKafka.Controllers.Topics;
 internal sealed class TopicLossGuard(
     IKafkaAdminProvider kafka,
     CachedReader cache,
-    StoredRecords records,
     UncachedObserver observer,
     IdentityGuard identities,
     ApprovalGuard approvals
@@ -156,6 +155,6 @@ internal sealed class TopicLossGuard(
         if (hazards.Count == 0)
             return hazards;
         run.HasFoundLoss = true;
-        return await records.IsEmptyAsync(key, view, cancellationToken) ? [] : hazards;
+        return await kafka.For(key).AreEmptyAsync([view], cancellationToken) ? [] : hazards;
     }
 }

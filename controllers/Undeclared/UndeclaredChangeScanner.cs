@@ -1,10 +1,13 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Controllers.ExternalClusters;
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Undeclared;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.Undeclared;
 
@@ -16,14 +19,17 @@ internal sealed class UndeclaredChangeScanner(
     WatchCaches caches,
     BaselineStore store,
     RetiredResources retired,
-    ScanFailureReporter failures,
-    TimeProvider time
+    KubernetesEventRecorder events,
+    TimeProvider time,
+    ILogger<UndeclaredChangeScanner> logger
 )
 {
     /// <summary>
     /// The time for the watches to deliver a resource that another worker has just applied to the server.
     /// </summary>
     private static readonly TimeSpan WatchDelay = TimeSpan.FromSeconds(2);
+
+    private readonly MessageDeduplicator _reported = new(time);
 
     private ObservedState Observed => new(caches.Observe());
 
@@ -53,7 +59,7 @@ internal sealed class UndeclaredChangeScanner(
         catch (Exception failure) when (failure is KubernetesApiException or InvalidDataException)
         {
             var message = $"cannot store the baseline for undeclared changes: {failure.Message}";
-            await failures.ReportAsync(server, "store", message, cancellationToken);
+            await ReportAsync(server, "store", message, cancellationToken);
             return false;
         }
     }
@@ -84,7 +90,7 @@ internal sealed class UndeclaredChangeScanner(
         if (stored.Damage is not null)
         {
             var message = $"replaced the damaged baseline in {stored.ConfigMap}: {stored.Damage}";
-            await failures.ReportAsync(server, "damage", message, cancellationToken);
+            await ReportAsync(server, "damage", message, cancellationToken);
         }
 
         return isComplete;
@@ -121,8 +127,19 @@ internal sealed class UndeclaredChangeScanner(
         catch (ServerApiException failure)
         {
             var message = $"cannot scan for undeclared changes: {failure.Message}";
-            await failures.ReportAsync(server, "read", message, cancellationToken);
+            await ReportAsync(server, "read", message, cancellationToken);
             return false;
         }
+    }
+
+    /// <summary>Reports in the log and as a Kubernetes event that undeclared changes may be missed.</summary>
+    /// <param name="cause">A failure with the same cause is reported once per hour.</param>
+    private async Task ReportAsync(KubeObject server, string cause, string message, CancellationToken cancellationToken)
+    {
+        if (!_reported.IsNew(server, cause))
+            return;
+
+        logger.UndeclaredScanFailed(ResourceKinds.ResourceOf(server.Key), message);
+        await events.RecordAsync(server, "UndeclaredChangesUnknown", message, isWarning: true, cancellationToken);
     }
 }

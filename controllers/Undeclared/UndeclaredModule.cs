@@ -10,7 +10,6 @@ internal static class UndeclaredModule
         services
             .AddSingleton<BaselineStore>()
             .AddSingleton<RetiredResources>()
-            .AddSingleton<ScanFailureReporter>()
             .AddSingleton<UndeclaredChangeScanner>()
             .AddLoop<ClusterScanLoop>()
             .AddLoop<RegistryScanLoop>()
