@@ -3,6 +3,7 @@ using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Backup.Restore;
 
@@ -82,10 +83,5 @@ internal static class RestoreErrors
             : ClusterClient.ToException(KafkaErrors.ToException(operation, error));
 
     /// <summary>Joins the first few names, and counts the others.</summary>
-    public static string List(IEnumerable<string> names)
-    {
-        var all = names.ToList();
-        var listed = string.Join(", ", all.Take(MaxListedNames));
-        return all.Count > MaxListedNames ? $"{listed} and {all.Count - MaxListedNames} more" : listed;
-    }
+    public static string List(IEnumerable<string> names) => Print.List(names, MaxListedNames);
 }

@@ -110,15 +110,9 @@ internal static class ConnectorRenames
 
     /// <summary>A sink with <c>topics.regex</c> may read any topic.</summary>
     private static bool ReadOtherTopics(KafkaConnector first, KafkaConnector second) =>
-        TopicsOf(first) is { Length: > 0 } topics
-        && TopicsOf(second) is { Length: > 0 } others
+        first.Settings().Items(SinkTopicRules.TopicsKey) is { Length: > 0 } topics
+        && second.Settings().Items(SinkTopicRules.TopicsKey) is { Length: > 0 } others
         && !topics.Intersect(others).Any();
-
-    private static string[] TopicsOf(KafkaConnector sink) =>
-        (sink.Settings().Text(SinkTopicRules.TopicsKey) ?? "").Split(
-            ',',
-            StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries
-        );
 
     /// <summary>Returns the most similar connector of the same class that the revision removes, or null.</summary>
     private static KafkaConnector? FindReplaced(KafkaConnector created, RiskContext context)

@@ -112,14 +112,12 @@ public sealed class OffsetRequests() : OperationType(Type), IDeclaredOperation
 
     /// <summary>The offsets belong to the group of the workers. The REST API does not report that group.</summary>
     private static string? ServerOf(KafkaConnector connector, ObservedState observed) =>
-        observed.FindIfObserved(ResourceKinds.ObjectOf(connector.ConnectKey)) is not { } connect
-            ? null
-            : LiveRelatedResources.Read(connect) switch
-            {
-                KafkaConnect { Spec.ClusterRef: { } cluster } own =>
-                    $"{connect.Key.Namespace}/{cluster.Name}/{own.GroupId}",
-                KafkaConnect own => $"{own.Spec.BootstrapServers}/{own.GroupId}",
-                IServerResource external => external.Identity.Address,
-                _ => null,
-            };
+        observed.ReadIfObserved(connector.ConnectKey) switch
+        {
+            KafkaConnect { Spec.ClusterRef: { } cluster } own =>
+                $"{connector.ConnectKey.Namespace}/{cluster.Name}/{own.GroupId}",
+            KafkaConnect own => $"{own.Spec.BootstrapServers}/{own.GroupId}",
+            IServerResource external => external.Identity.Address,
+            _ => null,
+        };
 }

@@ -41,10 +41,7 @@ public sealed class GroupResets() : OperationType(Type), IDeclaredOperation
 
     /// <returns>Null if the resource of the cluster was not observed, or has not reported an ID.</returns>
     public static string? FindClusterId(ResourceKey cluster, ObservedState observed) =>
-        observed.FindIfObserved(ResourceKinds.ObjectOf(cluster)) is { } live
-        && LiveRelatedResources.Read(live) is IServerResource { Identity.ClusterId: { } clusterId }
-            ? clusterId
-            : null;
+        (observed.ReadIfObserved(cluster) as IServerResource)?.Identity.ClusterId;
 
     internal static bool IsPending(KafkaGroup group, KubeObject? live, ObservedState observed)
     {

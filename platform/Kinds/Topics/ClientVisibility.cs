@@ -18,8 +18,7 @@ public sealed class ClientVisibility
         if (reader.Metadata.Namespace == cluster.Namespace)
             return new ClientVisibility(tenant: null);
 
-        var live = observed.FindIfObserved(ResourceKinds.ObjectOf(cluster));
-        var owner = live is null ? null : LiveRelatedResources.Read(live);
+        var owner = observed.ReadIfObserved(cluster);
         var grant = owner is null ? null : TenantGrant.Find(reader, owner);
         return new ClientVisibility(grant?.Tenant ?? new Tenant());
     }

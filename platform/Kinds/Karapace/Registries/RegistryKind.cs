@@ -40,8 +40,6 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHel
 
     public override ImmutableArray<ResourceType> GeneratedTypes => ClusterRenderer.Types;
 
-    public override ImmutableArray<string> AllowedAnnotations => [];
-
     public override ImmutableArray<string> StatusRecords { get; } = [PendingSettings.Field];
 
     public bool StaysReadyWhileHeld => true;
