@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Karapace;
 
@@ -27,26 +26,13 @@ internal sealed record KarapaceObjects(ImmutableArray<ChildDifference> Outdated,
     )
     {
         var desired = KarapaceRenderer.Render(identity, related, listener);
-        var detection = identity.Spec.DriftDetection;
-        var keys = desired.Select(child => child.Key).ToHashSet();
+        var obsolete = identity
+            .FindGenerated(ClusterRenderer.Types, observed)
+            .ExceptBy(desired.Select(child => child.Key), live => live.Key)
+            .OrderBy(live => live.Key.ToString());
         return new KarapaceObjects(
-            [
-                .. desired
-                    .Select(child => ChildDifference.Of(child, observed, detection))
-                    .Where(child => child.MustApply),
-            ],
-            [
-                .. from type in ClusterRenderer.Types
-                from live in observed.OfType(type).Values
-                where
-                    live.Key.Namespace == identity.Namespace
-                    && live.Label(MetadataKeys.Cluster) == identity.Label
-                    && live.IsOwnedBy(identity.Uid)
-                    && !live.IsTerminating
-                    && !keys.Contains(live.Key)
-                orderby live.Key.ToString()
-                select live,
-            ]
+            ChildDifference.FindOutdated(desired, observed, identity.Spec.DriftDetection),
+            [.. obsolete]
         );
     }
 
@@ -55,7 +41,7 @@ internal sealed record KarapaceObjects(ImmutableArray<ChildDifference> Outdated,
     /// </returns>
     public static KarapaceRelatedResources? FindRelated(KarapaceIdentity identity, ObservedState observed)
     {
-        var referenced = KarapaceRelatedResources.ReferencedKeys(identity).Select(key => Find(key, observed)).ToList();
+        var referenced = KarapaceRelatedResources.ReferencedKeys(identity).Select(observed.ReadIfObserved).ToList();
         return referenced.Contains(null)
             ? null
             : new KarapaceRelatedResources(
@@ -63,17 +49,5 @@ internal sealed record KarapaceObjects(ImmutableArray<ChildDifference> Outdated,
                 referenced.OfType<KafkaUser>().SingleOrDefault(),
                 referenced.OfType<SchemaRegistry>().SingleOrDefault()
             );
-    }
-
-    private static Resource? Find(ResourceKey key, ObservedState observed)
-    {
-        if (observed.FindIfObserved(ResourceKinds.ObjectOf(key)) is not { } live)
-            return null;
-        return key.Kind switch
-        {
-            KafkaCluster.KindName => ResourceJson.TryRead<KafkaCluster>(live.Json),
-            KafkaUser.KindName => ResourceJson.TryRead<KafkaUser>(live.Json),
-            _ => ResourceJson.TryRead<SchemaRegistry>(live.Json),
-        };
     }
 }
