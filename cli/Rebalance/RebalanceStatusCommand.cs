@@ -3,6 +3,7 @@ using GitOpsKafka.Cli.Clusters;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Resources;
@@ -47,7 +48,7 @@ internal static class RebalanceStatusCommand
 
     private static int PrintStatus(CliConsole console, KubeObject live, string request, string format)
     {
-        var isInProgress = request.Length > 0 || live.Annotation(MetadataKeys.Scaling) is not null;
+        var isInProgress = request.Length > 0 || ScalingRecord.Of(live) is not null;
         var state = ResourceState.Of(live);
         if (format != "text")
         {

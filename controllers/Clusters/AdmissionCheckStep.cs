@@ -13,7 +13,7 @@ namespace GitOpsKafka.Controllers.Clusters;
 /// </summary>
 internal sealed class AdmissionCheckStep(
     ObjectWriter writer,
-    ScalingAnnotationStep recordScaling,
+    ScalingRecordStep recordScaling,
     SecurityRecordStep recordSecurity
 ) : IClusterStep
 {

@@ -34,7 +34,7 @@ internal static class ClusterSteps
             .AddStep<PreflightStep>()
             .AddStep<AdmissionCheckStep>()
             // The previous broker count cannot be derived after the StatefulSet has been updated.
-            .AddStep<ScalingAnnotationStep>()
+            .AddStep<ScalingRecordStep>()
             // Neither can the previous security after the resource has been updated.
             .AddStep<SecurityRecordStep>()
             // The controllers that the brokers know cannot be derived after the ConfigMaps have been updated.

@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Migrations.Clusters;
 using GitOpsKafka.Controllers.Migrations.Connectors;
 using GitOpsKafka.Controllers.Migrations.Groups;
 using GitOpsKafka.Controllers.Migrations.Users;
@@ -16,6 +17,7 @@ internal static class MigrationServices
     public static IServiceCollection AddMigrations(this IServiceCollection services) =>
         services
             .AddLoop<AcceptanceLoop>()
+            .AddLoop<ClusterRecordLoop>()
             .AddLoop<UserHistoryLoop>()
             .AddLoop<ProgressRecordLoop>()
             .AddLoop<HandledRequestLoop>()

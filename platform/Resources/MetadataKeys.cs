@@ -88,10 +88,10 @@ public static class MetadataKeys
     public const string AppliedSpec = Prefix + "applied-spec";
 
     /// <summary>
-    /// The annotation on a KafkaCluster whose partitions have not been reassigned after scaling. It contains the lowest
-    /// desired and the highest actual broker count since the last completed reassignment, such as <c>3-5</c>.
+    /// The annotations in which 0.2.0 kept the fields of a cluster's status that have the same names. They stay valid,
+    /// because a restore can bring them back. Only their migration reads them.
     /// </summary>
-    public const string Scaling = Prefix + "scaling";
+    public static ImmutableArray<string> FormerClusterRecords { get; } = [Prefix + "scaling"];
 
     /// <summary>
     /// The annotation with the time at which a delayed deletion is due. A user can replace it with a later time.

@@ -9,7 +9,6 @@ using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Clusters.Scaling;
 
@@ -24,7 +23,7 @@ internal sealed class BrokerDrainStep(
     ObjectWriter writer,
     PodGate pods,
     RemovedBrokerCleaner cleaner,
-    IKubernetesApi kubernetes,
+    StatusWriter status,
     TimeProvider time
 ) : IClusterStep
 {
@@ -89,10 +88,10 @@ internal sealed class BrokerDrainStep(
         )
             return new ClusterStepResult.Wait($"{ScalingText.DescribeBrokers(scaling.Leaving)} to terminate");
         await cleaner.CleanUpAsync(run.Cluster, scaling.Leaving, run.Observed, cancellationToken);
-        await kubernetes.AnnotateAsync(
+        await status.WriteRecordAsync(
             run.Live!,
-            MetadataKeys.Scaling,
-            scaling.RecordAfterRemoval?.ToString(),
+            ScalingRecord.Field,
+            _ => scaling.RecordAfterRemoval,
             cancellationToken
         );
         return new ClusterStepResult.Replan();

@@ -1,11 +1,11 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Clusters.Volumes;
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Clusters.Scaling;
 
@@ -16,7 +16,7 @@ namespace GitOpsKafka.Controllers.Clusters.Scaling;
 internal sealed class RebalanceStep(
     PartitionReassigner reassigner,
     VolumeBalancer volumes,
-    IKubernetesApi kubernetes,
+    StatusWriter status,
     ClusterOperations operations
 ) : IClusterStep
 {
@@ -54,7 +54,7 @@ internal sealed class RebalanceStep(
         }
 
         if (moves.Scaling is not null)
-            await kubernetes.AnnotateAsync(run.Live!, MetadataKeys.Scaling, value: null, cancellationToken);
+            await status.WriteRecordAsync(run.Live!, ScalingRecord.Field, _ => null, cancellationToken);
         else if (operation is not null)
             await operation.CompleteAsync(cancellationToken);
         return new ClusterStepResult.Replan();

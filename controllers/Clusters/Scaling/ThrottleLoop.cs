@@ -4,6 +4,7 @@ using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -37,7 +38,7 @@ internal sealed class ThrottleLoop(IKafkaAdminProvider kafka, ILogger<ThrottleLo
     /// operation does not count, such as one with a topic that no longer fits the remaining brokers.
     /// </summary>
     private static bool IsScaling(KubeObject cluster) =>
-        cluster.Annotation(MetadataKeys.Scaling) is not null && !cluster.IsConditionTrue("Stalled");
+        ScalingRecord.Of(cluster) is not null && !cluster.IsConditionTrue("Stalled");
 
     /// <summary>
     /// Removes the throttle if it was idle in two consecutive checks. One check is not enough, because nothing moves

@@ -87,18 +87,18 @@ public sealed class ClusterKind
     public override ImmutableArray<ResourceType> WatchedTypes => ClusterRenderer.ObservedTypes;
 
     public override ImmutableArray<string> WorkerAnnotations { get; } =
-    [MetadataKeys.Scaling, MetadataKeys.Security, ManagedQuotas.Annotation];
+    [MetadataKeys.Security, ManagedQuotas.Annotation, .. MetadataKeys.FormerClusterRecords];
 
     public override ImmutableArray<string> StatusRecords { get; } =
-    [PendingSettings.Field, SettingFiles.RejectedField, UnschedulablePod.Field];
+    [PendingSettings.Field, SettingFiles.RejectedField, UnschedulablePod.Field, ScalingRecord.Field];
 
     public override ImmutableArray<OperationType> Operations { get; } =
     [.. ClusterRequest.All, FinalizationOperation.Instance, CaRotationOperation.Instance];
 
-    /// <summary>The annotations that record the scaling progress, request an operation or name a CA.</summary>
+    /// <summary>The annotations that record progress, request an operation or name a CA.</summary>
     public override ImmutableArray<string> AllowedAnnotations { get; } =
     [
-        MetadataKeys.Scaling,
+        .. MetadataKeys.FormerClusterRecords,
         MetadataKeys.Security,
         ManagedQuotas.Annotation,
         ClusterRequest.Rebalance.Annotation,

@@ -10,6 +10,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Replication;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
@@ -474,6 +475,9 @@ public sealed record KafkaClusterStatus
 
     [Description("The pods that cannot be scheduled, and whose volumes the worker has checked.")]
     public IReadOnlyList<UnschedulablePod>? UnschedulablePods { get; init; }
+
+    [Description("The addition or removal of brokers. Absent once the partitions have been reassigned.")]
+    public ScalingRecord? Scaling { get; init; }
 
     [Description("The change of internalTls or authorization. Absent if none is in progress.")]
     public SecurityStatus? Security { get; init; }

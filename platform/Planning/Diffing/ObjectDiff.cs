@@ -22,6 +22,7 @@ public static class ObjectDiff
     private static readonly ImmutableArray<string> IgnoredInResources =
     [
         .. MetadataKeys.Provenance,
+        .. MetadataKeys.FormerClusterRecords,
         .. new[] { "acknowledged", "applied-guards", "removals-due" }.Select(name => MetadataKeys.Prefix + name),
     ];
 

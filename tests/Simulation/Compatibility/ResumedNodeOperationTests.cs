@@ -35,6 +35,8 @@ public sealed class ResumedNodeOperationTests
 
                 Assert.Empty(cluster.Kafka.TopicsOn(3));
                 Assert.Null(cluster.Pod("brokers-3"));
+                Assert.Null(cluster.Live.Annotation("gitopskafka.io/scaling"));
+                Assert.Null(cluster.Live.At("status", "scaling"));
                 AssertNoThrottle(cluster);
             }
         ).AssertResumes(release);

@@ -35,6 +35,7 @@ public sealed class PublicInterfaceTests
         "metadata gitopskafka.io/replacing",
         "metadata gitopskafka.io/run-by",
         "metadata gitopskafka.io/run-heartbeat",
+        "metadata gitopskafka.io/scaling",
         "metadata gitopskafka.io/stranded",
         "reason DataLossNotAcknowledged",
         "reason ForgetRequest",

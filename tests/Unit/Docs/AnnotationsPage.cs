@@ -231,13 +231,6 @@ internal static class AnnotationsPage
         ],
         ["gitopskafka.io/rack", "Kafka pod", "The rack of the Kubernetes node that runs the pod."],
         [
-            "gitopskafka.io/scaling",
-            "KafkaCluster",
-            "The lowest desired and the highest actual broker count, such as `3-5`, until partitions have "
-                + "been reassigned after scaling. With pools or retired brokers, it lists IDs instead: "
-                + "`kept=0,2;all=0,1,2`.",
-        ],
-        [
             "gitopskafka.io/security",
             "KafkaCluster",
             "The current and the previous phase of a change of `internalTls` or `authorization`, as JSON.",

@@ -1,8 +1,8 @@
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 
@@ -23,8 +23,7 @@ internal static class CanaryTargets
             HasReadyBroker = nodes.Roles[^1].Ready > 0,
             AreNodesReady = nodes.Roles.All(role => role.Existing == role.Desired && role.Ready == role.Desired),
             HasOutdatedNodes = nodes.Roles.Any(role => !role.IsCurrent),
-            IsScaling =
-                live.Annotation(MetadataKeys.Scaling) is not null || nodes.Roles[^1].Existing > cluster.BrokerCount(),
+            IsScaling = ScalingRecord.Of(live) is not null || nodes.Roles[^1].Existing > cluster.BrokerCount(),
             IsRebalancing = RebalancePlanning.RequestOf(live, observed) is not null,
             IsSuspended = Suspension.IsAnnotated(live),
         };

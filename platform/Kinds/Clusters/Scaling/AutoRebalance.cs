@@ -27,7 +27,7 @@ public static class AutoRebalance
     {
         var cluster = ClusterLayout.AddTo(ReadableClusters.Read(live), observed);
         return ClusterRequest.Rebalance.PendingIn(live, observed) is []
-            && live.Annotation(MetadataKeys.Scaling) is null
+            && ScalingRecord.Of(live) is null
             && cluster.Layout.Volumes.IsEmpty
             && NodeObjects.Of(cluster, observed).All(node => node.IsUp);
     }

@@ -9,19 +9,24 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 
 /// <summary>
-/// A change in the set of brokers, which lasts until the data has been moved. An annotation on the KafkaCluster
+/// A change in the set of brokers, which lasts until the data has been moved. The status of the KafkaCluster
 /// records the previous set before anything else is written. Any worker can therefore resume the change, and a newer
 /// change knows what an interrupted one had started. Immutable.
 /// </summary>
 /// <param name="Desired">The IDs of the desired brokers.</param>
+/// <param name="Kept">See <see cref="ScalingRecord.Kept"/>.</param>
+/// <param name="All">See <see cref="ScalingRecord.All"/>.</param>
 /// <param name="Existing">The brokers that the StatefulSets have or, while one is being recreated, had.</param>
 public sealed record BrokerScaling(
     ImmutableSortedSet<int> Desired,
-    ScalingRecord Record,
+    ImmutableSortedSet<int> Kept,
+    ImmutableSortedSet<int> All,
     ImmutableSortedSet<int> Existing
 )
 {
-    /// <summary>Whether the annotation already has the <see cref="Record"/>.</summary>
+    public ScalingRecord Record => new() { Kept = Kept, All = All };
+
+    /// <summary>Whether the status already has the <see cref="Record"/>.</summary>
     public bool IsRecorded { get; init; }
 
     /// <summary>
@@ -30,10 +35,10 @@ public sealed record BrokerScaling(
     public bool RebalancesOnScaleOut { get; init; } = true;
 
     /// <summary>The ids of the brokers that are being removed.</summary>
-    public ImmutableSortedSet<int> Leaving => Record.All.Except(Desired);
+    public ImmutableSortedSet<int> Leaving => All.Except(Desired);
 
     /// <summary>The ids of the brokers that were added, or whose removal was canceled.</summary>
-    public ImmutableSortedSet<int> Joining => Desired.Except(Record.Kept);
+    public ImmutableSortedSet<int> Joining => Desired.Except(Kept);
 
     /// <summary>The final goal for the placement of the data.</summary>
     public BalanceRequest Request => new(Leaving, Joining);
@@ -75,15 +80,16 @@ public sealed record BrokerScaling(
         var desired = cluster.BrokerIds();
 
         // Manually removing brokers from the StatefulSet is not a scale-in, so the previously desired brokers count.
-        record ??= new(isScaledExternally ? existing : existing.Union(previous?.BrokerIds() ?? desired), existing);
-        record = new ScalingRecord(record.Kept.Intersect(desired), record.All.Union(existing).Union(desired));
-        var annotation = live.Annotation(MetadataKeys.Scaling);
-        var scaling = new BrokerScaling(desired, record, existing)
+        var kept = desired.Intersect(
+            record?.Kept ?? (isScaledExternally ? existing : existing.Union(previous?.BrokerIds() ?? desired))
+        );
+        var all = existing.Union(desired).Union(record?.All ?? []);
+        var scaling = new BrokerScaling(desired, kept, all, existing)
         {
             RebalancesOnScaleOut = cluster.Spec.Rebalance.OnScaleOut == ScaleOutRebalance.Auto,
-            IsRecorded = annotation == record.ToString(),
+            IsRecorded = record is not null && kept.SetEquals(record.Kept) && all.SetEquals(record.All),
         };
-        return annotation is null && scaling.NextRequest is null ? null : scaling;
+        return record is null && scaling.NextRequest is null ? null : scaling;
     }
 
     /// <summary>Returns the cluster with its layout, including the brokers that exist and are not desired.</summary>
@@ -95,12 +101,12 @@ public sealed record BrokerScaling(
 
     /// <summary>
     /// Returns the IDs of the existing brokers of a pool. Without a StatefulSet, they come from its pods and, for
-    /// absent pods, from the annotation, because any of those brokers may have data.
+    /// absent pods, from the record, because any of those brokers may have data.
     /// </summary>
     /// <returns>Null if nothing shows that the pool has ever existed.</returns>
     internal static IEnumerable<int>? FindExisting(
         NodeRoleView role,
-        ImmutableSortedSet<int> recorded,
+        IReadOnlyList<int> recorded,
         ObservedState observed
     )
     {
@@ -118,7 +124,7 @@ public sealed record BrokerScaling(
 
     private static ImmutableSortedSet<int>? FindExisting(
         KafkaCluster cluster,
-        ImmutableSortedSet<int> recorded,
+        IReadOnlyList<int> recorded,
         ObservedState observed
     )
     {

@@ -77,9 +77,7 @@ internal sealed record ScalePlan(
     /// replica of a partition.
     /// </summary>
     private static ImmutableSortedSet<int> RequiredBrokers(BrokerScaling scaling, KafkaPlacementView? view) =>
-        view is not null && PartitionMovePlanning.HasStrandedPartitions(scaling, view)
-            ? scaling.Record.All
-            : scaling.Existing;
+        view is not null && PartitionMovePlanning.HasStrandedPartitions(scaling, view) ? scaling.All : scaling.Existing;
 
     /// <summary>
     /// Returns the replica placement of the cluster. Returns null if it is unknown, or if the address led to a

@@ -8,6 +8,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Replication;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
@@ -165,7 +166,7 @@ public static class ClusterStatus
     public static bool IsDone(KubeObject live, ObservedState observed)
     {
         var cluster = ReadableClusters.Read(live);
-        return live.Annotation(MetadataKeys.Scaling) is null
+        return ScalingRecord.Of(live) is null
             && RebalancePlanning.RequestOf(live, observed) is null
             && RepairPlanning.EffectsOf(live, observed).IsEmpty
             && ClusterNodes.Of(cluster, observed).IsSettled
@@ -295,7 +296,7 @@ public static class ClusterStatus
     /// <summary>Describes the work that is left although all nodes are ready; null if there is none.</summary>
     private static Health.Progressing? FindPendingWork(KafkaCluster cluster, KubeObject live, ObservedState observed)
     {
-        if (live.Annotation(MetadataKeys.Scaling) is not null)
+        if (ScalingRecord.Of(live) is not null)
             return new(PartitionsMoving, "partitions are being reassigned because brokers were added or removed");
         if (AwaitsRuntimeSettings(cluster, live, observed))
             return new(ReconcileProgress.NotMadeYet, "the quotas or log levels are not set yet");

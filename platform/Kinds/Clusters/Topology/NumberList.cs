@@ -4,7 +4,7 @@ using System.Globalization;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Topology;
 
 /// <summary>Reads and writes IDs and ordinals in annotations, such as <c>2,3</c>. Pure.</summary>
-internal static class NumberList
+public static class NumberList
 {
     public static string Format(IEnumerable<int> numbers) => string.Join(',', numbers.Order());
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 
@@ -28,6 +28,7 @@ public sealed class DeniedClusterUpdateTests
             .Run();
 
         Assert.NotEmpty(steps[1].Preview!.Rejections);
-        Assert.DoesNotContain(steps[1].Writes, write => write.Detail == $"patch {MetadataKeys.Scaling}");
+        var cluster = Assert.Single(steps[1].After.Under("kubernetes/KafkaCluster/")).Value;
+        Assert.False(cluster.Field("status", "scaling").Exists());
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -87,7 +88,7 @@ internal sealed class ScalingFixture
 
     /// <summary>
     /// Asserts that exactly the expected brokers are registered and hold replicas, that no reassignment is in progress,
-    /// and that no throttle or scaling annotation remains.
+    /// and that no throttle or scaling record remains.
     /// </summary>
     public async Task AssertSettledAsync(int brokers)
     {
@@ -110,9 +111,7 @@ internal sealed class ScalingFixture
             )
         );
         Assert.Null(
-            (await Platform.Api.GetAsync(ResourceKinds.ObjectOf(World.OrdersCluster), default))!.Annotation(
-                MetadataKeys.Scaling
-            )
+            ScalingRecord.Of(await Platform.Api.GetAsync(ResourceKinds.ObjectOf(World.OrdersCluster), default))
         );
         Assert.Equal(0, Platform.Kafka.UnavailableWrites);
     }

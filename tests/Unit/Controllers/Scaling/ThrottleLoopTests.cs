@@ -3,7 +3,6 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Objects;
@@ -32,7 +31,6 @@ public sealed class ThrottleLoopTests
         {
             var platform = _cluster.Platform;
             var live = (await platform.Api.GetAsync(ResourceKinds.ObjectOf(World.OrdersCluster), default))!;
-            await platform.Api.AnnotateAsync(live, MetadataKeys.Scaling, "2-3", default);
             await platform.Api.ApplyStatusAsync(
                 KubeObject.Of(
                     live.Key.Type,
@@ -41,6 +39,7 @@ public sealed class ThrottleLoopTests
                         ["metadata"] = new JsonObject { ["name"] = live.Key.Name, ["namespace"] = live.Key.Namespace },
                         ["status"] = new JsonObject
                         {
+                            ["scaling"] = World.Scaling(kept: 2, all: 3),
                             ["conditions"] = new JsonArray(
                                 new JsonObject { ["type"] = condition, ["status"] = "True" }
                             ),

@@ -27,6 +27,12 @@ internal sealed partial class World
             """
         );
 
+    /// <summary>Returns the value of <c>status.scaling</c> for numbers of brokers whose IDs start at 0.</summary>
+    public static JsonNode Scaling(int kept, int all) =>
+        JsonNode.Parse(
+            $$"""{"kept": [{{string.Join(',', Enumerable.Range(0, kept))}}], "all": [{{string.Join(',', Enumerable.Range(0, all))}}]}"""
+        )!;
+
     /// <summary>Returns the cluster <c>orders</c> in ZooKeeper mode.</summary>
     public static DesiredResource InZooKeeper(int servers = 3, string? config = null, string? serverConfig = null) =>
         Desired(

@@ -3,7 +3,6 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Scaling;
@@ -129,19 +128,18 @@ public sealed class ScalePlanTests
     }
 
     [Theory]
-    [InlineData("3-5", 3, 5, "scale brokers 5 → 3")]
-    [InlineData("3-5", 5, 5, "move nothing onto brokers 3, 4")]
-    [InlineData("3-5", 3, 3, "move nothing off brokers 3, 4")]
-    [InlineData("3-5", 4, 5, "move nothing off broker 4")]
-    public void Scaling_continues_while_its_annotation_is_set_regardless_of_the_broker_count(
-        string annotation,
+    [InlineData(3, 5, "scale brokers 5 → 3")]
+    [InlineData(5, 5, "move nothing onto brokers 3, 4")]
+    [InlineData(3, 3, "move nothing off brokers 3, 4")]
+    [InlineData(4, 5, "move nothing off broker 4")]
+    public void Scaling_continues_while_it_is_recorded_regardless_of_the_broker_count(
         int desired,
         int existing,
         string effect
     )
     {
         var world = new World()
-            .Has(World.Cluster(desired), json => json["metadata"]!["annotations"]![MetadataKeys.Scaling] = annotation)
+            .Has(World.Cluster(desired), json => json["status"]!["scaling"] = World.Scaling(3, 5))
             .HasNodesOf(World.Cluster(existing))
             .HasPlacement(existing);
 
@@ -156,7 +154,7 @@ public sealed class ScalePlanTests
     public void Removed_broker_is_restored_if_it_holds_the_only_replica()
     {
         var world = new World()
-            .Has(World.Cluster(), json => json["metadata"]!["annotations"]![MetadataKeys.Scaling] = "3-5")
+            .Has(World.Cluster(), json => json["status"]!["scaling"] = World.Scaling(3, 5))
             .HasNodesOf(World.Cluster())
             .HasPlacement(3, [4]);
 

@@ -67,7 +67,7 @@ public sealed class ClusterStatusTests
     public void Cluster_is_not_ready_while_scaling_moves_partitions()
     {
         var world = CreateWorld(After, After, Condition("Ready", "AllNodesReady", generation: 1))
-            .Annotate(Before.Manifest.Key.Type, "orders", MetadataKeys.Scaling, "3-5");
+            .Edit(key => key == Before.Manifest.Key, json => json["status"]!["scaling"] = World.Scaling(3, 5));
 
         Assert.Equal(("Ready", "Unknown", "PartitionsMoving"), FirstCondition(world));
     }

@@ -1,0 +1,20 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+
+namespace GitOpsKafka.Controllers.Clusters.Scaling;
+
+/// <summary>
+/// Records the brokers of a scaling operation in the status before any other write, because they could not be derived
+/// after a crash.
+/// </summary>
+internal sealed class ScalingRecordStep(StatusWriter status) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
+    {
+        if (run.FindEffect<ClusterEffect.MovePartitions>() is not { Scaling: { IsRecorded: false } scaling })
+            return new ClusterStepResult.Continue();
+        await status.WriteRecordAsync(run.Live!, ScalingRecord.Field, _ => scaling.Record, cancellationToken);
+        return new ClusterStepResult.Replan();
+    }
+}

@@ -1,0 +1,70 @@
+using GitOpsKafka.Controllers.Clusters;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Migrations.Clusters;
+
+/// <summary>
+/// Moves the <see cref="MetadataKeys.FormerClusterRecords"/> to the status. A change may have written a record first,
+/// so each annotation is merged into that record.
+/// </summary>
+internal sealed class ClusterRecordLoop(StatusWriter status, IKubernetesApi kubernetes) : ControlLoop
+{
+    private const int MaxBrokers = 1000;
+
+    public override LoopSettings Settings { get; } = new("migrate", ResourceKinds.Clusters) { IsSequential = true };
+
+    public override bool Selects(KubeObject live, ObservedState observed) =>
+        !live.IsTerminating && MetadataKeys.FormerClusterRecords.Any(name => live.Annotation(name) is not null);
+
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        await MoveAsync(item.Live, ScalingRecord.Field, MergeScaling, cancellationToken);
+        return LoopResult.Done;
+    }
+
+    /// <summary>Adds a value such as <c>3-5</c> or <c>kept=0,2;all=0,1,2,100</c> to the live record.</summary>
+    public static ScalingRecord? MergeScaling(KubeObject live)
+    {
+        ScalingRecord? former = live.Annotation(MetadataKeys.Prefix + ScalingRecord.Field)?.Split('-', '=', ';') switch
+        {
+            ["kept", var kept, "all", var all] => new() { Kept = NumberList.Parse(kept), All = NumberList.Parse(all) },
+            [var min, var max] when IdsBelow(min) is { } kept && IdsBelow(max) is { } all => new()
+            {
+                Kept = kept,
+                All = all,
+            },
+            _ => null,
+        };
+        var current = ScalingRecord.Of(live);
+        if (former is null || current is null)
+            return former ?? current;
+        return new()
+        {
+            Kept = [.. current.Kept.Intersect(former.Kept)],
+            All = [.. current.All.Union(former.All).Order()],
+        };
+    }
+
+    private static List<int>? IdsBelow(string count) =>
+        NumberList.ParseOne(count) is { } limit ? [.. Enumerable.Range(0, Math.Min(limit, MaxBrokers))] : null;
+
+    private async Task MoveAsync(
+        KubeObject live,
+        string field,
+        Func<KubeObject, object?> merge,
+        CancellationToken cancellationToken
+    )
+    {
+        if (live.Annotation(MetadataKeys.Prefix + field) is null)
+            return;
+        await status.WriteRecordAsync(live, field, merge, cancellationToken);
+        await kubernetes.AnnotateAsync(live, MetadataKeys.Prefix + field, value: null, cancellationToken);
+    }
+}

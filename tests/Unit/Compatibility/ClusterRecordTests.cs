@@ -1,0 +1,39 @@
+using GitOpsKafka.Controllers.Migrations.Clusters;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+
+namespace GitOpsKafka.Tests.Unit.Compatibility;
+
+/// <summary>The annotations of a cluster of 0.2.0 become records in its status.</summary>
+public sealed class ClusterRecordTests
+{
+    [Fact]
+    public void Stored_drain_keeps_its_leaving_broker()
+    {
+        var live = new Release("523cb95e")
+            .ReadOperation("drain")
+            .Single(stored => stored.Key.Type == ResourceKinds.Clusters);
+
+        var record = ClusterRecordLoop.MergeScaling(live)!;
+
+        Assert.Equal([0, 1, 2], record.Kept);
+        Assert.Equal([0, 1, 2, 3], record.All);
+    }
+
+    [Theory]
+    [InlineData("2-5", "0,1", "0,1,2,3,4")]
+    [InlineData("kept=0,2;all=0,1,2,100", "0,2", "0,1,2,3,100")]
+    [InlineData("damaged", "0,1,2", "0,1,2,3")]
+    public void Scaling_is_merged_into_the_record_of_a_change_that_came_first(string former, string kept, string all)
+    {
+        var world = new World().Has(World.Cluster(), json =>
+        {
+            json["metadata"]!["annotations"]!["gitopskafka.io/scaling"] = former;
+            json["status"]!["scaling"] = World.Scaling(kept: 3, all: 4);
+        });
+
+        var record = ClusterRecordLoop.MergeScaling(world.GetLive(World.OrdersCluster))!;
+
+        Assert.Equal((kept, all), (string.Join(',', record.Kept), string.Join(',', record.All)));
+    }
+}
