@@ -4,6 +4,7 @@ using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
 using Microsoft.Extensions.Options;
@@ -23,7 +24,7 @@ internal sealed class ExternalClusterLoop(
 
     public override bool IsTriggeredBy(KubeObject? previous, KubeObject live) =>
         base.IsTriggeredBy(previous, live)
-        || previous?.Annotation(ManagedQuotas.Annotation) != live.Annotation(ManagedQuotas.Annotation);
+        || !ViewEquality.AreEqual(ManagedQuotas.Of(previous), ManagedQuotas.Of(live));
 
     public override Task ReleaseAsync(WorkItem item)
     {

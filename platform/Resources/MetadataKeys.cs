@@ -91,7 +91,7 @@ public static class MetadataKeys
     /// The annotations in which 0.2.0 kept the fields of a cluster's status that have the same names. They stay valid,
     /// because a restore can bring them back. Only their migration reads them.
     /// </summary>
-    public static ImmutableArray<string> FormerClusterRecords { get; } = [Prefix + "scaling"];
+    public static ImmutableArray<string> FormerClusterRecords { get; } = [Prefix + "quotas", Prefix + "scaling"];
 
     /// <summary>
     /// The annotation with the time at which a delayed deletion is due. A user can replace it with a later time.

@@ -29,8 +29,8 @@ public sealed partial class MetadataTests
         "setup.gitopskafka.io/defaults-hash",
         // Only the webhook knows the user, and it can change only the object in the request.
         .. Keys("approved-by canceled-by"),
-        // They must survive a restore of a cluster without its status, because they say what to finish or to remove.
-        .. Keys("quotas security"),
+        // It must survive a restore of a cluster without its status, because it says which ports the nodes use.
+        .. Keys("security"),
         // They change in the same write as the credential, the CA or the owner of a Secret.
         .. Keys("ca-generation ca-rotated-for ca-trusted-since"),
         .. Keys("password-revision previous-user-name retained-for rotated-at"),
@@ -56,7 +56,7 @@ public sealed partial class MetadataTests
         // The annotations that a rule rejects.
         .. Keys("accept-gaps accept-schema-id-loss acknowledge-data-loss allow-credential-change delete finalize"),
         // The annotations that a migration moves to the status.
-        .. Keys("scaling"),
+        .. Keys("quotas scaling"),
         // The labels and the finalizer.
         .. Keys("cluster mounted-by operator pool resource-uid retained-volumes role route-kind sla-history source"),
         .. Keys("teardown"),

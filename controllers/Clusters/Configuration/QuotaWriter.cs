@@ -1,11 +1,9 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Observers.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -16,7 +14,7 @@ namespace GitOpsKafka.Controllers.Clusters.Configuration;
 /// Performs the <see cref="SetClientQuota"/> effects of a change. It records each entity before it sets the quota, so
 /// that a crash leaves none behind. Thread-safe.
 /// </summary>
-internal sealed class QuotaWriter(IKafkaAdminProvider kafka, IKubernetesApi kubernetes)
+internal sealed class QuotaWriter(IKafkaAdminProvider kafka, StatusWriter status)
 {
     /// <param name="change">The plan without Kafka, which shows no drift.</param>
     public static bool HasWork(ChangeRun run, Change? change) =>
@@ -52,20 +50,14 @@ internal sealed class QuotaWriter(IKafkaAdminProvider kafka, IKubernetesApi kube
         CancellationToken cancellationToken
     )
     {
-        var states = ManagedQuotas.Of(live);
         // Drift stays drift until it is reverted, so its record does not change.
         var recorded = due.FindAll(quota => !quota.IsDrift || run.Request.Operation != ChangeOperation.Restore);
-        foreach (var quota in recorded.Where(quota => !quota.IsAdoption))
-            states = states.SetItem(quota.Entity, ManagedQuotas.Pending);
-        live = await RecordAsync(live, states, cancellationToken);
+        var pending = recorded.FindAll(quota => !quota.IsAdoption);
+        live = await RecordAsync(live, pending, _ => ManagedQuotas.Pending, cancellationToken);
 
         var rejection = await SendAsync(run, due, cancellationToken);
         var actual = await kafka.For(run.Desired.Key).DescribeQuotasAsync(cancellationToken);
-        foreach (var quota in recorded.Where(IsConfirmed))
-            states = quota.IsRemoval
-                ? states.Remove(quota.Entity)
-                : states.SetItem(quota.Entity, ManagedQuotas.StateOf(quota.Limits));
-        await RecordAsync(live, states, cancellationToken);
+        await RecordAsync(live, recorded.FindAll(IsConfirmed), ConfirmedStateOf, cancellationToken);
         if (rejection is not null)
             throw rejection;
         return due.Find(quota => !IsConfirmed(quota)) is { } left
@@ -104,16 +96,28 @@ internal sealed class QuotaWriter(IKafkaAdminProvider kafka, IKubernetesApi kube
         return first;
     }
 
-    private async Task<KubeObject> RecordAsync(
+    private static string? ConfirmedStateOf(SetClientQuota quota) =>
+        quota.IsRemoval ? null : ManagedQuotas.StateOf(quota.Limits);
+
+    /// <summary>Keeps the other entries of the current record.</summary>
+    /// <param name="stateOf">Returns null to remove the entry.</param>
+    private Task<KubeObject> RecordAsync(
         KubeObject live,
-        ImmutableDictionary<QuotaEntity, string> states,
+        List<SetClientQuota> quotas,
+        Func<SetClientQuota, string?> stateOf,
         CancellationToken cancellationToken
-    ) =>
-        ViewEquality.AreEqual(ManagedQuotas.Of(live), states)
-            ? live
-            : await kubernetes.ApplyAsync(
-                ManagedQuotas.ToPatch(live, states),
-                ApplyOptions.WorkerPatch,
-                cancellationToken
-            );
+    )
+    {
+        return status.WriteRecordAsync(live, ManagedQuotas.Field, Update, cancellationToken);
+
+        List<ManagedQuota> Update(KubeObject current)
+        {
+            var states = ManagedQuotas.Of(current);
+            foreach (var quota in quotas)
+                states = stateOf(quota) is { } state
+                    ? states.SetItem(quota.Entity, state)
+                    : states.Remove(quota.Entity);
+            return ManagedQuotas.ToRecord(states);
+        }
+    }
 }

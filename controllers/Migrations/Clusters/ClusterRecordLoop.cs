@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
@@ -18,15 +19,30 @@ internal sealed class ClusterRecordLoop(StatusWriter status, IKubernetesApi kube
 {
     private const int MaxBrokers = 1000;
 
-    public override LoopSettings Settings { get; } = new("migrate", ResourceKinds.Clusters) { IsSequential = true };
+    public override LoopSettings Settings { get; } =
+        new(
+            "migrate",
+            [.. from kind in ResourceKinds.All where kind.StatusRecords.Contains(ManagedQuotas.Field) select kind.Type]
+        )
+        {
+            IsSequential = true,
+        };
 
     public override bool Selects(KubeObject live, ObservedState observed) =>
         !live.IsTerminating && MetadataKeys.FormerClusterRecords.Any(name => live.Annotation(name) is not null);
 
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
+        await MoveAsync(item.Live, ManagedQuotas.Field, MergeQuotas, cancellationToken);
         await MoveAsync(item.Live, ScalingRecord.Field, MergeScaling, cancellationToken);
         return LoopResult.Done;
+    }
+
+    /// <summary>Adds the entities that the live record lacks. An entry without a state counts as unconfirmed.</summary>
+    public static List<ManagedQuota> MergeQuotas(KubeObject live)
+    {
+        var former = AnnotationJson.TryRead<ManagedQuota[]>(live.Annotation(MetadataKeys.Prefix + ManagedQuotas.Field));
+        return ManagedQuotas.ToRecord(ManagedQuotas.StatesOf(former ?? []).SetItems(ManagedQuotas.Of(live)));
     }
 
     /// <summary>Adds a value such as <c>3-5</c> or <c>kept=0,2;all=0,1,2,100</c> to the live record.</summary>
@@ -64,7 +80,8 @@ internal sealed class ClusterRecordLoop(StatusWriter status, IKubernetesApi kube
     {
         if (live.Annotation(MetadataKeys.Prefix + field) is null)
             return;
-        await status.WriteRecordAsync(live, field, merge, cancellationToken);
+        if (ResourceKinds.Get(live.Key.Type.Kind).StatusRecords.Contains(field))
+            await status.WriteRecordAsync(live, field, merge, cancellationToken);
         await kubernetes.AnnotateAsync(live, MetadataKeys.Prefix + field, value: null, cancellationToken);
     }
 }

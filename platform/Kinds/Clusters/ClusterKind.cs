@@ -87,10 +87,16 @@ public sealed class ClusterKind
     public override ImmutableArray<ResourceType> WatchedTypes => ClusterRenderer.ObservedTypes;
 
     public override ImmutableArray<string> WorkerAnnotations { get; } =
-    [MetadataKeys.Security, ManagedQuotas.Annotation, .. MetadataKeys.FormerClusterRecords];
+    [MetadataKeys.Security, .. MetadataKeys.FormerClusterRecords];
 
     public override ImmutableArray<string> StatusRecords { get; } =
-    [PendingSettings.Field, SettingFiles.RejectedField, UnschedulablePod.Field, ScalingRecord.Field];
+    [
+        PendingSettings.Field,
+        SettingFiles.RejectedField,
+        UnschedulablePod.Field,
+        ScalingRecord.Field,
+        ManagedQuotas.Field,
+    ];
 
     public override ImmutableArray<OperationType> Operations { get; } =
     [.. ClusterRequest.All, FinalizationOperation.Instance, CaRotationOperation.Instance];
@@ -100,7 +106,6 @@ public sealed class ClusterKind
     [
         .. MetadataKeys.FormerClusterRecords,
         MetadataKeys.Security,
-        ManagedQuotas.Annotation,
         ClusterRequest.Rebalance.Annotation,
         ClusterRequest.Replace.Annotation,
         RotationRequests.Annotation,

@@ -476,6 +476,9 @@ public sealed record KafkaClusterStatus
     [Description("The pods that cannot be scheduled, and whose volumes the worker has checked.")]
     public IReadOnlyList<UnschedulablePod>? UnschedulablePods { get; init; }
 
+    [Description(ManagedQuotas.FieldDescription)]
+    public IReadOnlyList<ManagedQuota>? Quotas { get; init; }
+
     [Description("The addition or removal of brokers. Absent once the partitions have been reassigned.")]
     public ScalingRecord? Scaling { get; init; }
 

@@ -43,9 +43,11 @@ public sealed class ExternalClusterKind : ExternalServerKind<ExternalKafkaCluste
             ),
         ];
 
-    public override ImmutableArray<string> WorkerAnnotations { get; } = [ManagedQuotas.Annotation];
+    public override ImmutableArray<string> WorkerAnnotations => MetadataKeys.FormerClusterRecords;
 
-    public override ImmutableArray<string> AllowedAnnotations { get; } = [ManagedQuotas.Annotation];
+    public override ImmutableArray<string> AllowedAnnotations => MetadataKeys.FormerClusterRecords;
+
+    public override ImmutableArray<string> StatusRecords { get; } = [ManagedQuotas.Field];
 
     internal override IEnumerable<FollowUp> ListFollowUps(FollowUpContext context) =>
         ClusterFollowUps.OfCanary(context);
@@ -122,13 +124,10 @@ public sealed class ExternalClusterKind : ExternalServerKind<ExternalKafkaCluste
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
         reason.Code == ExternalReasons.NotOwned && !IsServerObserved(live, observed);
 
-    internal override IEnumerable<KubeObject> AssumeAnnotations(Resource resource, ObservedState assumed) =>
-        ServerPolicy.Of(resource).IsReadOnly
-            ? []
-            : ManagedQuotas.AssumeConfirmed(
-                (ExternalKafkaCluster)resource,
-                assumed.Find(ResourceKinds.ObjectOf(resource.Key))
-            );
+    internal override object? AssumeStatus(AssumedResource assumed) =>
+        ServerPolicy.Of(assumed.Value).IsReadOnly
+            ? null
+            : new { Quotas = ManagedQuotas.AssumeConfirmed((ExternalKafkaCluster)assumed.Value) };
 
     private protected override Change? Plan(
         ResourceDifference difference,

@@ -221,6 +221,9 @@ public sealed record ExternalKafkaClusterStatus : ResourceStatus
     )]
     public IReadOnlyList<string>? Principals { get; init; }
 
+    [Description(ManagedQuotas.FieldDescription)]
+    public IReadOnlyList<ManagedQuota>? Quotas { get; init; }
+
     [Description("The default of spec.lockoutCheck for this cluster.")]
     public bool? LockoutCheck { get; init; }
 

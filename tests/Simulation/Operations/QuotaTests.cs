@@ -35,7 +35,7 @@ public sealed class QuotaTests
 
                 cluster.Platform.Kill("worker");
                 await cluster.PushAsync(Brokers);
-                await cluster.WaitUntilAsync(() => cluster.Live.Annotation(ManagedQuotas.Annotation) is null);
+                await cluster.WaitUntilAsync(() => ManagedQuotas.Of(cluster.Live).IsEmpty);
 
                 Assert.Equal(Foreign, Assert.Single(await cluster.Admin.DescribeQuotasAsync(default)).Key);
                 Assert.Equal(pods, cluster.UidsOf(ResourceType.Pods));

@@ -1,4 +1,6 @@
+using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Migrations.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
@@ -18,6 +20,36 @@ public sealed class ClusterRecordTests
 
         Assert.Equal([0, 1, 2], record.Kept);
         Assert.Equal([0, 1, 2, 3], record.All);
+    }
+
+    [Theory]
+    [InlineData("71dfeb77", ManagedQuotas.Pending)]
+    [InlineData("523cb95e", "006517bb7a75a9bc")]
+    public void Stored_quota_keeps_its_state(string release, string state)
+    {
+        var live = new Release(release)
+            .ReadObjects()
+            .Single(stored => stored.Annotation("gitopskafka.io/quotas") is not null);
+
+        Assert.Equal(
+            [new ManagedQuota { User = ClientQuota.Default, State = state }],
+            ClusterRecordLoop.MergeQuotas(live)
+        );
+    }
+
+    [Fact]
+    public void Quotas_are_added_to_the_record_of_a_change_that_came_first()
+    {
+        var world = new World().Has(World.Cluster(), json =>
+        {
+            json["metadata"]!["annotations"]!["gitopskafka.io/quotas"] =
+                """[{"clientId": "batch", "state": "old"}, {"clientId": "etl", "state": "old"}]""";
+            json["status"]!["quotas"] = JsonNode.Parse("""[{"clientId": "etl", "state": "new"}]""");
+        });
+
+        var quotas = ClusterRecordLoop.MergeQuotas(world.GetLive(World.OrdersCluster));
+
+        Assert.Equal(["batch old", "etl new"], quotas.Select(quota => $"{quota.ClientId} {quota.State}"));
     }
 
     [Theory]

@@ -26,6 +26,7 @@ public sealed class PublicInterfaceTests
         "metadata gitopskafka.io/parents",
         "metadata gitopskafka.io/pending-config",
         "metadata gitopskafka.io/pods-before-fix",
+        "metadata gitopskafka.io/quotas",
         "metadata gitopskafka.io/rebalance-reason",
         "metadata gitopskafka.io/rejected-config",
         "metadata gitopskafka.io/remount",

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
+using GitOpsKafka.Controllers.Migrations.Clusters;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
@@ -78,7 +79,7 @@ public sealed class UpgradeTests
     public void Unchanged_repository_is_accepted_and_plans_only_one_restart_of_each_Kafka_node(string name)
     {
         var release = new Release(name);
-        var objects = release.ReadObjects().ToLookup(live => live.Key.Type);
+        var objects = release.ReadObjects().Select(WithMigratedQuotas).ToLookup(live => live.Key.Type);
         var observed = KafkaState
             .Read(release.KafkaState)
             .AddTo(
@@ -171,6 +172,7 @@ public sealed class UpgradeTests
         await platform.WaitUntilReadyAsync(release);
 
         Assert.Equal(names, created.Order(StringComparer.Ordinal));
+        Assert.DoesNotContain(platform.Objects, live => live.Annotation("gitopskafka.io/quotas") is not null);
 
         Assert.All(platform.Objects.Where(IsTruststoreOfNodes), secret =>
             Assert.Single(
@@ -205,6 +207,16 @@ public sealed class UpgradeTests
         Assert.NotEmpty(history.Buckets);
         var written = SlaHistoryConfigMap.Render(cluster, history, SlaHistoryConfigMap.WriteIdOf(stored)!, stored);
         Assert.Equal((stored.Key, Hash(stored, "data")), (written.Key, Hash(written, "data")));
+    }
+
+    private static KubeObject WithMigratedQuotas(KubeObject live)
+    {
+        if (live.Annotation("gitopskafka.io/quotas") is null)
+            return live;
+        var json = live.ToNode();
+        var quotas = ClusterRecordLoop.MergeQuotas(live);
+        json["status"]![ManagedQuotas.Field] = JsonSerializer.SerializeToNode(quotas, ResourceJson.Options);
+        return KubeObject.Of(live.Key.Type, json);
     }
 
     /// <summary>If a release used other Leases, an old and a new pod would both lead during the upgrade.</summary>

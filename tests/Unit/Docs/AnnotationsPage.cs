@@ -206,11 +206,6 @@ internal static class AnnotationsPage
             "ConfigMaps and StatefulSets of Kafka nodes",
             "The state of a migration from ZooKeeper to KRaft.",
         ],
-        [
-            "gitopskafka.io/quotas",
-            "KafkaCluster, ExternalKafkaCluster",
-            "The entities of `spec.quotas` whose quotas the worker has set, each with a hash of its limits.",
-        ],
         ["gitopskafka.io/commit", "Resource", "The SHA of the last applied commit."],
         [
             "gitopskafka.io/config-hash",

@@ -4,7 +4,6 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Replication;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
@@ -27,6 +26,7 @@ internal static class AssumedCluster
             ReadyBrokers = cluster.BrokerCount(),
             ReadyZookeeper = cluster.Spec.Zookeeper?.Replicas,
             Voters = VoterChange.DesiredVoters(cluster)?.ToList(),
+            Quotas = ManagedQuotas.AssumeConfirmed(cluster),
             Listeners =
             [
                 .. identity.Listeners.Select(listener => new ListenerStatus
@@ -50,7 +50,7 @@ internal static class AssumedCluster
         };
     }
 
-    /// <summary>Returns the pods and the resource with the annotations that a worker adds.</summary>
+    /// <summary>Returns the pods with the annotations that a worker adds.</summary>
     public static IEnumerable<KubeObject> Annotate(KafkaCluster cluster, ObservedState assumed)
     {
         var pods = AdvertiseAddresses(cluster, assumed).ToDictionary(pod => pod.Key);
@@ -62,9 +62,7 @@ internal static class AssumedCluster
             pods[key] = (levels with { Pod = pods.GetValueOrDefault(key) ?? levels.Pod }).AssumeRecorded();
         }
 
-        return pods.Values.Concat(
-            ManagedQuotas.AssumeConfirmed(cluster, assumed.Find(ResourceKinds.ObjectOf(cluster.Key)))
-        );
+        return pods.Values;
     }
 
     /// <summary>Returns the broker pods with their advertised addresses, if the manifest determines those.</summary>

@@ -47,13 +47,7 @@ public sealed record ClientQuota
     [Range(1, MaxRate), Description("Maximum new connections per second to each broker. Only an ip has this quota.")]
     public int? ConnectionCreationRate { get; init; }
 
-    public QuotaEntity ToEntity() =>
-        new()
-        {
-            User = NameOf(User),
-            ClientId = NameOf(ClientId),
-            Ip = NameOf(Ip),
-        };
+    public QuotaEntity ToEntity() => EntityOf(User, ClientId, Ip);
 
     public QuotaLimits ToLimits() =>
         new()
@@ -76,6 +70,14 @@ public sealed record ClientQuota
             RequestPercentage = limits.RequestPercentage,
             ControllerMutationRate = limits.ControllerMutationRate,
             ConnectionCreationRate = limits.ConnectionCreationRate,
+        };
+
+    internal static QuotaEntity EntityOf(string? user, string? clientId, string? ip) =>
+        new()
+        {
+            User = NameOf(user),
+            ClientId = NameOf(clientId),
+            Ip = NameOf(ip),
         };
 
     private static QuotaName? NameOf(string? text) =>

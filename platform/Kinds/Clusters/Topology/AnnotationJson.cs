@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Topology;
 
 /// <summary>Reads the JSON records that the worker keeps in annotations. Pure.</summary>
-internal static class AnnotationJson
+public static class AnnotationJson
 {
     /// <returns>Null if the annotation is absent, or if a manual edit has damaged it.</returns>
     public static T? TryRead<T>(string? json)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
@@ -31,8 +32,7 @@ public sealed class ExternalQuotaTests
         var world = new ExternalWorld(Quotas);
         world.World.Edit(
             key => key.Name == ExternalWorld.Key.Name,
-            json =>
-                json["metadata"]!["annotations"]![ManagedQuotas.Annotation] = """[{"user":"shop-a","clientId":"etl"}]"""
+            json => json["status"]![ManagedQuotas.Field] = JsonNode.Parse("""[{"user":"shop-a","clientId":"etl"}]""")
         );
 
         var change = Assert.Single(Plan(world, actual: 1024));

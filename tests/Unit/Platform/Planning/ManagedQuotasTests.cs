@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;
@@ -7,12 +8,10 @@ public sealed class ManagedQuotasTests
     [Theory]
     [InlineData("""[{"user": "billing"}]""", 0)]
     [InlineData("""[{"user": "billing", "clientId": "batch"}, {"ip": "192.0.2.1"}]""", 2)]
-    public void Record_has_only_entities_that_a_cluster_can_declare(string annotation, int count)
+    public void Record_has_only_entities_that_a_cluster_can_declare(string entries, int count)
     {
         var cluster = World.Cluster();
-        var world = new World().Has(cluster, json =>
-            json["metadata"]!["annotations"]![ManagedQuotas.Annotation] = annotation
-        );
+        var world = new World().Has(cluster, json => json["status"]![ManagedQuotas.Field] = JsonNode.Parse(entries));
 
         Assert.Equal(count, ManagedQuotas.Of(world.GetLive(cluster.Key)).Count);
     }

@@ -1,5 +1,4 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.Users;
@@ -103,7 +102,6 @@ internal static class PlanOracle
             Effect.ReplaceObject replace => ObjectName.Of(replace.Desired.Key) == write.Target,
             Effect.DeleteObject delete => ObjectName.Of(delete.Key) == write.Target,
             UserEffect.DeleteSecret former => (name.Sort, name.Name, write.Verb) == ("Secret", former.Secret, "delete"),
-            SetClientQuota => write.Verb == "update" && write.Detail.EndsWith("/quotas", StringComparison.Ordinal),
             SetLogLevels set => (name.Sort, write.Verb) is ("Pod", "update")
                 && set.Pods.Any(pod => pod.Pod.Key.Name == name.Name),
             ClusterEffect.ResizeNodes resize => write.Verb == "update"
