@@ -77,5 +77,6 @@ internal static class ClusterModule
             .AddLoop<RestoredClaimLoop>()
             .AddSingleton<VolumePolicyWriter>()
             .AddLoop<VolumeRetentionLoop>()
+            .AddLoop<HostAddressLoop>()
             .AddLoop<NodeFactsLoop>();
 }

@@ -38,8 +38,6 @@ public sealed partial class MetadataTests
         .. Keys("advertised rack"),
         // They say what one pod runs with, and end with that pod.
         .. Keys("config-hash internal-principals log-levels version"),
-        // Only the worker may read Nodes. Without it, a certificate would lose the address that its broker advertises.
-        .. Keys("host-addresses"),
         // They stay with a volume, which can outlast its cluster and the records of its operations.
         .. Keys("cluster-id former-reclaim-policy grown-offline retained-config"),
         // They change in the same write as a generated object, and keep what the spec no longer has or never had.

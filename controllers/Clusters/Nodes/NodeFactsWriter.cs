@@ -21,17 +21,11 @@ internal sealed class NodeFactsWriter(IKubernetesApi kubernetes, TimeProvider ti
     /// </returns>
     public async Task<bool> WriteAsync(MissingPodAnnotations missing, CancellationToken cancellationToken)
     {
-        var node =
-            missing.TopologyKey is null && !missing.NeedsAddresses
-                ? null
-                : await kubernetes.GetAsync(new ObjectKey(ResourceType.Nodes, "", missing.NodeName), cancellationToken);
         var annotations = new JsonObject();
-        SetAnnotation(
-            NodeRuntimeAnnotations.Rack,
-            missing.TopologyKey is { } label ? FindRack(missing, node, label) : null
-        );
-        SetAnnotation(NodeRuntimeAnnotations.HostAddresses, missing.NeedsAddresses ? HostAddresses.Of(node) : null);
-        SetAnnotation(NodeRuntimeAnnotations.Advertised, missing.Advertised);
+        if (missing.TopologyKey is { } label && await FindRackAsync(missing, label, cancellationToken) is { } rack)
+            annotations[NodeRuntimeAnnotations.Rack] = rack;
+        if (missing.Advertised is not null)
+            annotations[NodeRuntimeAnnotations.Advertised] = missing.Advertised;
         if (annotations.Count > 0)
             await kubernetes.ApplyAsync(
                 missing.Pod.ToApplyPatch("metadata", new JsonObject { ["annotations"] = annotations }),
@@ -39,17 +33,18 @@ internal sealed class NodeFactsWriter(IKubernetesApi kubernetes, TimeProvider ti
                 cancellationToken
             );
         return missing.TopologyKey is null || annotations.ContainsKey(NodeRuntimeAnnotations.Rack);
-
-        // A null would remove the annotation.
-        void SetAnnotation(string name, string? value)
-        {
-            if (value is not null)
-                annotations[name] = value;
-        }
     }
 
-    private string? FindRack(MissingPodAnnotations missing, KubeObject? node, string label)
+    private async Task<string?> FindRackAsync(
+        MissingPodAnnotations missing,
+        string label,
+        CancellationToken cancellationToken
+    )
     {
+        var node = await kubernetes.GetAsync(
+            new ObjectKey(ResourceType.Nodes, "", missing.NodeName),
+            cancellationToken
+        );
         if (node?.Label(label) is { Length: > 0 } rack)
         {
             _missingRacks.Clear(missing.Pod);

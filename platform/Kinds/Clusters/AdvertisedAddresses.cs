@@ -29,9 +29,9 @@ internal static class AdvertisedAddresses
     {
         // The internal address is not used as a temporary value, because the broker would have to restart for the final
         // one.
-        var nodeAddress = pod.AnnotatedHostAddresses is null
-            ? null
-            : HostAddresses.Choose(listener, pod.AnnotatedHostAddresses, pod.HostAddress);
+        var nodeAddress = HostAddresses.Find(listener.Identity.Cluster, pod.Uid, observed) is { } host
+            ? host.For(listener) ?? pod.HostAddress
+            : null;
         return ExternalAddress.Of(listener.Broker(pod.NodeId), nodeAddress, observed) is { } address
             ? $"{listener.Name}://{address}"
             : null;

@@ -96,6 +96,7 @@ public sealed class ClusterKind
         UnschedulablePod.Field,
         ScalingRecord.Field,
         ManagedQuotas.Field,
+        HostAddresses.Field,
     ];
 
     public override ImmutableArray<OperationType> Operations { get; } =

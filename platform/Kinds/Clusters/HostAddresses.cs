@@ -1,36 +1,51 @@
+using System.ComponentModel;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
 
 /// <summary>
-/// Formats and reads the addresses of a pod's Kubernetes node, as <see cref="NodeRuntimeAnnotations.HostAddresses"/>
-/// stores them. Pure.
+/// The addresses of the Kubernetes node that runs one broker. Only the worker may read Nodes, but every process that
+/// plans needs the addresses for node ports. Immutable.
 /// </summary>
-public static class HostAddresses
+public sealed record HostAddresses
 {
-    /// <param name="node">The Kubernetes node; null if it no longer exists.</param>
-    /// <returns>
-    /// Text such as <c>InternalIP=10.0.0.4,ExternalIP=203.0.113.7</c>; empty if the node has no addresses.
-    /// </returns>
-    public static string Of(KubeObject? node) =>
-        string.Join(
-            ',',
-            (node?.Status.Field("addresses")).Items().Select(entry => $"{entry.Text("type")}={entry.Text("address")}")
-        );
+    public const string Field = "hostAddresses";
 
-    /// <summary>Returns the address at which clients of the listener reach the node.</summary>
-    /// <param name="annotation">The value of the annotation; null while the pod does not have it.</param>
-    /// <param name="internalAddress">
-    /// The cluster-internal address, which is used if the node has no address of the requested type.
-    /// </param>
-    internal static string? Choose(ListenerView listener, string? annotation, string? internalAddress)
+    [Description("UID of the broker's pod.")]
+    public string PodUid { get; init; } = "";
+
+    [Description("The first address of each type, such as ExternalIP. Absent if the Kubernetes node has none.")]
+    public IReadOnlyDictionary<string, string>? Addresses { get; init; }
+
+    /// <param name="node">The Kubernetes node; null if it no longer exists.</param>
+    public static HostAddresses Of(string podUid, KubeObject? node)
     {
-        var prefix = $"{listener.Spec.External?.AddressType ?? NodeAddressType.ExternalIP}=";
-        return
-            annotation?.Split(',').FirstOrDefault(address => address.StartsWith(prefix, StringComparison.Ordinal))
-                is { } found
-            ? found[prefix.Length..]
-            : internalAddress;
+        var addresses = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var entry in (node?.Status.Field("addresses")).Items())
+            addresses.TryAdd(entry.Text("type") ?? "", entry.Text("address") ?? "");
+        return new HostAddresses { PodUid = podUid, Addresses = addresses.Count == 0 ? null : addresses };
     }
+
+    public static bool AreNeededBy(KafkaCluster cluster) =>
+        cluster.Spec.Listeners.Any(listener => listener?.Type is ListenerType.NodePort);
+
+    /// <summary>Returns the pods that need an entry in the status, also while their StatefulSet is recreated.</summary>
+    public static IEnumerable<PodView> PodsOf(KafkaCluster cluster, ObservedState observed) =>
+        from role in new ClusterIdentity(ClusterLayout.AddPoolsTo(cluster, observed), "").BrokerRoles
+        where AreNeededBy(cluster)
+        from pod in PodView.FindByRole(role, observed)
+        where pod is { NodeName: not null, HostAddress: not null }
+        orderby pod.NodeId
+        select pod;
+
+    /// <returns>Null if the live status has no entry for the pod.</returns>
+    public static HostAddresses? Find(KafkaCluster cluster, string podUid, ObservedState observed) =>
+        cluster.FindLiveStatusIn(observed)?.HostAddresses?.FirstOrDefault(entry => entry.PodUid == podUid);
+
+    /// <summary>Returns the address of the type that the listener requests, or null if the node has none.</summary>
+    internal string? For(ListenerView listener) =>
+        Addresses?.GetValueOrDefault($"{listener.Spec.External?.AddressType ?? NodeAddressType.ExternalIP}");
 }

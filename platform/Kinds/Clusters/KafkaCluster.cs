@@ -476,6 +476,9 @@ public sealed record KafkaClusterStatus
     [Description("The pods that cannot be scheduled, and whose volumes the worker has checked.")]
     public IReadOnlyList<UnschedulablePod>? UnschedulablePods { get; init; }
 
+    [Description("The addresses of the Kubernetes nodes that run brokers. Set only if a listener uses node ports.")]
+    public IReadOnlyList<HostAddresses>? HostAddresses { get; init; }
+
     [Description(ManagedQuotas.FieldDescription)]
     public IReadOnlyList<ManagedQuota>? Quotas { get; init; }
 

@@ -12,30 +12,21 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
 /// <param name="Advertised">
 /// The advertised addresses to set; null if they are already set, not needed or not known yet.
 /// </param>
-/// <param name="NeedsAddresses">
-/// Whether the advertised addresses depend on the node's addresses, and those are not recorded yet.
-/// </param>
-public sealed record MissingPodAnnotations(
-    KubeObject Pod,
-    string NodeName,
-    string? TopologyKey,
-    string? Advertised,
-    bool NeedsAddresses
-)
+public sealed record MissingPodAnnotations(KubeObject Pod, string NodeName, string? TopologyKey, string? Advertised)
 {
     /// <summary>Returns the pods of the cluster for which an annotation can be set now.</summary>
     public static IEnumerable<MissingPodAnnotations> Of(KafkaCluster cluster, ObservedState observed)
     {
         var brokers = new ClusterIdentity(cluster, "").Brokers;
         var pods = PodView.OfBrokers(cluster, observed).ToList();
-        var hasNodePorts = brokers.ClientListeners.Any(listener => listener.Spec.Type is ListenerType.NodePort);
+        var hasNodePorts = HostAddresses.AreNeededBy(cluster);
         // The certificate of each broker contains the addresses of all brokers, so no address is advertised until all
         // are known.
         var areAllAddressesKnown = pods.All(pod =>
             pod.NodeName is null
             || (
                 pod.HostAddress is not null
-                && (!hasNodePorts || pod.AnnotatedHostAddresses is not null || pod.IsTerminating)
+                && (!hasNodePorts || HostAddresses.Find(cluster, pod.Uid, observed) is not null || pod.IsTerminating)
             )
         );
         return from pod in pods
@@ -48,10 +39,9 @@ public sealed record MissingPodAnnotations(
                 && pod.Advertised is null
                 && AdvertisedAddresses.Of(cluster, pod, observed) is { Length: > 0 } addresses
                     ? addresses
-                    : null,
-                hasNodePorts && pod is { HostAddress: not null, AnnotatedHostAddresses: null }
+                    : null
             )
-            where missing.TopologyKey is not null || missing.Advertised is not null || missing.NeedsAddresses
+            where missing.TopologyKey is not null || missing.Advertised is not null
             select missing;
     }
 }

@@ -58,9 +58,6 @@ public sealed record PodView(
     /// <summary>The cluster-internal address of the Kubernetes node.</summary>
     public string? HostAddress { get; private init; }
 
-    /// <inheritdoc cref="NodeRuntimeAnnotations.HostAddresses"/>
-    public string? AnnotatedHostAddresses { get; private init; }
-
     /// <inheritdoc cref="NodeRuntimeAnnotations.Rack"/>
     public string? Rack { get; init; }
 
@@ -253,7 +250,6 @@ public sealed record PodView(
             ],
             NodeName = pod.At("spec", "nodeName")?.GetString(),
             HostAddress = pod.Status.HostIp,
-            AnnotatedHostAddresses = pod.Annotation(NodeRuntimeAnnotations.HostAddresses),
             Rack = pod.Annotation(NodeRuntimeAnnotations.Rack),
             Advertised = pod.Annotation(NodeRuntimeAnnotations.Advertised),
             UsesRack =

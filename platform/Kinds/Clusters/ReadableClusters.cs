@@ -22,6 +22,10 @@ public static class ReadableClusters
             new ObjectKey(ResourceKinds.Clusters, cluster.Metadata.Namespace, cluster.Metadata.Name)
         );
 
+    /// <returns>Null if the live cluster is unknown or unreadable, or has no status.</returns>
+    internal static KafkaClusterStatus? FindLiveStatusIn(this KafkaCluster cluster, ObservedState observed) =>
+        cluster.FindLiveIn(observed) is { } live ? TryRead(live)?.Status : null;
+
     /// <returns>Null if the cluster does not match its schema.</returns>
     internal static KafkaCluster? TryRead(KubeObject cluster) => LiveRelatedResources.Read(cluster) as KafkaCluster;
 }

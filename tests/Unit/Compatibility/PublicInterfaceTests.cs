@@ -22,6 +22,7 @@ public sealed class PublicInterfaceTests
         "metadata gitopskafka.io/finalize",
         "metadata gitopskafka.io/grow",
         "metadata gitopskafka.io/grow-reason",
+        "metadata gitopskafka.io/host-addresses",
         "metadata gitopskafka.io/listener-revisions",
         "metadata gitopskafka.io/parents",
         "metadata gitopskafka.io/pending-config",

@@ -219,11 +219,6 @@ internal static class AnnotationsPage
                 + " once a worker has started to delete what the resource manages, and `releasing` if the"
                 + " resource is removed with its cluster.",
         ],
-        [
-            "gitopskafka.io/host-addresses",
-            "Kafka pod",
-            "The addresses of the Kubernetes node, if a listener uses node ports.",
-        ],
         ["gitopskafka.io/rack", "Kafka pod", "The rack of the Kubernetes node that runs the pod."],
         [
             "gitopskafka.io/security",

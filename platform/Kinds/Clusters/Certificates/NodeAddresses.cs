@@ -41,10 +41,13 @@ internal static class NodeAddresses
             .Select(entry => entry.Split("://"))
             .FirstOrDefault(entry => entry[0] == listener.Name)
             ?[^1];
+        var isNodePort = listener.Spec.Type is ListenerType.NodePort;
         string?[] hosts =
         [
             HostOf(listener.Bootstrap, ListenerAddresses.Published(listener, observed), observed),
             HostOf(listener.Broker(id), own, observed),
+            // The status may lack the address that a running broker advertises.
+            isNodePort ? WithoutPort(own) : null,
         ];
         return
         [
@@ -53,15 +56,20 @@ internal static class NodeAddresses
             .. WithClusterDomain($"{listener.BrokerName(id)}.{identity.Namespace}.svc"),
             .. LoadBalancerAddresses(identity, listener.BootstrapName, observed),
             .. LoadBalancerAddresses(identity, listener.BrokerName(id), observed),
-            .. listener.Spec.Type is ListenerType.NodePort ? NodePortAddresses(listener, observed) : [],
+            .. isNodePort ? NodePortAddresses(listener, observed) : [],
         ];
     }
 
     /// <param name="inUse">The address that clients have, which counts while a Route is unreadable or deleted.</param>
     private static string? HostOf(ListenerEndpoint endpoint, string? inUse, ObservedState observed) =>
         endpoint is { Host: null, Listener.Spec.Type: ListenerType.Route }
-            ? RouteStatus.HostOf(endpoint.FindRoute(observed)) ?? (inUse?.Split(':') is [var host, _] ? host : null)
+            ? RouteStatus.HostOf(endpoint.FindRoute(observed)) ?? WithoutPort(inUse)
             : endpoint.Host;
+
+    private static string? WithoutPort(string? address) =>
+        address is not null && address.Contains(':', StringComparison.Ordinal)
+            ? address[..address.LastIndexOf(':')].Trim('[', ']')
+            : null;
 
     /// <summary>
     /// Returns a Service name with and without the default cluster domain. A Kubernetes cluster may use another domain,
@@ -86,7 +94,7 @@ internal static class NodeAddresses
                 pod.Label(MetadataKeys.Cluster) == listener.Identity.Name
                 && pod.Label(MetadataKeys.Role) == listener.Identity.Brokers.Label
             )
-            .SelectMany(pod => HostAddressesOf(listener, pod, pod.Status.HostIp))
+            .SelectMany(pod => HostAddressesOf(listener, pod, observed))
             .OfType<string>();
 
     /// <summary>
@@ -96,10 +104,6 @@ internal static class NodeAddresses
     private static IEnumerable<string?> HostAddressesOf(
         ListenerView listener,
         KubeObject pod,
-        string? internalAddress
-    ) =>
-        [
-            internalAddress,
-            HostAddresses.Choose(listener, pod.Annotation(NodeRuntimeAnnotations.HostAddresses), internalAddress),
-        ];
+        ObservedState observed
+    ) => [pod.Status.HostIp, HostAddresses.Find(listener.Identity.Cluster, pod.Uid, observed)?.For(listener)];
 }

@@ -25,10 +25,4 @@ public static class NodeRuntimeAnnotations
     /// The comma-separated advertised addresses of the external listeners, such as <c>EXTERNAL://203.0.113.7:31094</c>.
     /// </summary>
     public const string Advertised = MetadataKeys.Prefix + "advertised";
-
-    /// <summary>
-    /// All addresses of the Kubernetes node that runs the pod, if a listener uses node ports. The container does not
-    /// read this annotation. It is the input for <see cref="Advertised"/>.
-    /// </summary>
-    public const string HostAddresses = MetadataKeys.Prefix + "host-addresses";
 }

@@ -47,7 +47,11 @@ internal static class ListenerAddresses
         // The Secrets of users would lose the listener with its address, although the route may still work.
         if (RouteStatus.FindProblem(listener.Bootstrap, observed) is not null)
             return Published(listener, observed);
-        var hosts = listener.Spec.Type is ListenerType.NodePort ? BrokerNodeAddresses(listener, nodes) : [null];
+        var isNodePort = listener.Spec.Type is ListenerType.NodePort;
+        // The Secrets of users would get an internal address until the worker has read the Kubernetes nodes.
+        if (isNodePort && AwaitsHostAddresses(listener, observed) && Published(listener, observed) is { } published)
+            return published;
+        var hosts = isNodePort ? BrokerNodeAddresses(listener, nodes, observed) : [null];
         var addresses = hosts
             .Select(host => ExternalAddress.Of(listener.Bootstrap, host, observed))
             .OfType<string>()
@@ -56,14 +60,26 @@ internal static class ListenerAddresses
         return addresses.Count == 0 ? null : string.Join(',', addresses);
     }
 
+    private static bool AwaitsHostAddresses(ListenerView listener, ObservedState observed) =>
+        HostAddresses
+            .PodsOf(listener.Identity.Cluster, observed)
+            .Any(pod => HostAddresses.Find(listener.Identity.Cluster, pod.Uid, observed) is null);
+
     /// <summary>
     /// Returns the addresses of the Kubernetes nodes that run brokers. A node port is open on every node, but these
     /// nodes are known to exist.
     /// </summary>
-    private static IEnumerable<string?> BrokerNodeAddresses(ListenerView listener, ClusterNodes nodes) =>
+    private static IEnumerable<string?> BrokerNodeAddresses(
+        ListenerView listener,
+        ClusterNodes nodes,
+        ObservedState observed
+    ) =>
         nodes
             .Nodes.Where(node => node.IsBroker)
-            .Select(node => HostAddresses.Choose(listener, node.Pod.AnnotatedHostAddresses, node.Pod.HostAddress))
+            .Select(node =>
+                HostAddresses.Find(listener.Identity.Cluster, node.Pod.Uid, observed)?.For(listener)
+                ?? node.Pod.HostAddress
+            )
             .OfType<string>()
             .Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal);

@@ -16,7 +16,7 @@ public sealed class NodeFactsWriterTests
     private readonly SimulatedKubernetes _api = new(new FakeTimeProvider(), new Random(1));
 
     [Fact]
-    public async Task Pod_gets_the_rack_and_addresses_of_its_node_and_keeps_them_after_a_later_write()
+    public async Task Pod_gets_the_rack_of_its_node_and_keeps_it_after_a_later_write()
     {
         await _api.CreateAsync(
             ParseObject(
@@ -42,7 +42,7 @@ public sealed class NodeFactsWriterTests
 
         Assert.True(
             await writer.WriteAsync(
-                new MissingPodAnnotations(pod, "node-1", "topology.kubernetes.io/zone", null, NeedsAddresses: true),
+                new MissingPodAnnotations(pod, "node-1", "topology.kubernetes.io/zone", null),
                 default
             )
         );
@@ -52,8 +52,7 @@ public sealed class NodeFactsWriterTests
                     (await _api.GetAsync(pod.Key, default))!,
                     "node-1",
                     null,
-                    "NODE://203.0.113.7:31000",
-                    NeedsAddresses: false
+                    "NODE://203.0.113.7:31000"
                 ),
                 default
             )
@@ -61,10 +60,6 @@ public sealed class NodeFactsWriterTests
 
         var annotated = (await _api.GetAsync(pod.Key, default))!;
         Assert.Equal("zone-1", annotated.Annotation("gitopskafka.io/rack"));
-        Assert.Equal(
-            "InternalIP=10.0.0.4,ExternalIP=203.0.113.7",
-            annotated.Annotation("gitopskafka.io/host-addresses")
-        );
         Assert.Equal("NODE://203.0.113.7:31000", annotated.Annotation("gitopskafka.io/advertised"));
     }
 

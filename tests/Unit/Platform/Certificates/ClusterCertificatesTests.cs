@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
 
@@ -150,19 +151,38 @@ public sealed class ClusterCertificatesTests
     public void Node_port_listener_adds_the_external_addresses()
     {
         var pod = Pod("orders-brokers-0", "10.0.0.1").ToNode();
-        pod["metadata"]!["annotations"] = new JsonObject
-        {
-            ["gitopskafka.io/host-addresses"] = "InternalIP=10.0.0.1,ExternalIP=203.0.113.1",
-        };
+        pod["metadata"]!["uid"] = "pod-0";
+        var live = World.Cluster().Manifest.ToNode();
+        live["status"] = JsonNode.Parse(
+            """{"hostAddresses": [{"podUid": "pod-0", "addresses": {"ExternalIP": "203.0.113.1"} }] }"""
+        );
 
         var names = NamesOf(
             1,
             """{"name": "external", "port": 9094, "type": "nodeport", "tls": true}""",
-            KubeObject.Of(ResourceType.Pods, pod)
+            KubeObject.Of(ResourceType.Pods, pod),
+            KubeObject.Of(ResourceKinds.Clusters, live)
         );
 
         Assert.Contains("10.0.0.1", names);
         Assert.Contains("203.0.113.1", names);
+    }
+
+    [Theory]
+    [InlineData("203.0.113.1:31000", "203.0.113.1")]
+    [InlineData("[2001:db8::1]:31000", "2001:db8::1")]
+    public void Broker_keeps_its_advertised_address_without_a_status(string advertised, string name)
+    {
+        var pod = Pod("orders-brokers-0", "10.0.0.1").ToNode();
+        pod["metadata"]!["annotations"] = new JsonObject { ["gitopskafka.io/advertised"] = $"EXTERNAL://{advertised}" };
+
+        var names = NamesOf(
+            0,
+            """{"name": "external", "port": 9094, "type": "nodeport", "tls": true}""",
+            KubeObject.Of(ResourceType.Pods, pod)
+        );
+
+        Assert.Contains(name, names);
     }
 
     [Fact]
@@ -260,7 +280,7 @@ public sealed class ClusterCertificatesTests
     internal static ObservedState Observed(params KubeObject[] objects) =>
         ObservedState.Unknown with
         {
-            Objects = new[] { ResourceType.Services, ResourceType.Pods }.ToImmutableDictionary(
+            Objects = new[] { ResourceType.Services, ResourceType.Pods, ResourceKinds.Clusters }.ToImmutableDictionary(
                 type => type,
                 type => objects.Where(live => live.Key.Type == type).ToImmutableDictionary(live => live.Key)
             ),

@@ -41,11 +41,15 @@ public sealed class MissingPodAnnotationsTests
     {
         var cluster = ClusterWithListeners(listener);
         var world = WithHostAddresses(new World().Has(cluster).HasNodesOf(cluster, AllocateNodePort))
-            .Annotate(
-                ResourceType.Pods,
-                "orders-brokers-1",
-                "gitopskafka.io/host-addresses",
-                "InternalIP=10.0.0.11,ExternalIP=203.0.113.1,ExternalDNS=node-1.example.com"
+            .Edit(
+                key => key == cluster.Manifest.Key,
+                json =>
+                    json["status"]![HostAddresses.Field]![1]!["addresses"] = new JsonObject
+                    {
+                        ["InternalIP"] = "10.0.0.11",
+                        ["ExternalIP"] = "203.0.113.1",
+                        ["ExternalDNS"] = "node-1.example.com",
+                    }
             );
 
         Assert.Equal(
@@ -58,16 +62,12 @@ public sealed class MissingPodAnnotationsTests
     /// A broker that got the internal address in the meantime would have to restart to get the preferred address.
     /// </summary>
     [Fact]
-    public void No_broker_gets_an_advertised_address_before_all_pods_are_annotated_with_their_host_addresses()
+    public void No_broker_gets_an_advertised_address_before_the_host_addresses_of_all_pods_are_recorded()
     {
         var cluster = ClusterWithListeners("""{"name":"node","port":9094,"type":"nodeport"}""");
+        var world = WithHostAddresses(new World().Has(cluster).HasNodesOf(cluster, AllocateNodePort), brokers: 2);
 
-        var missing = MissingPodAnnotations
-            .Of((KafkaCluster)cluster.Value, new World().Has(cluster).HasNodesOf(cluster, AllocateNodePort).Observed)
-            .ToList();
-
-        Assert.Equal(3, missing.Count);
-        Assert.All(missing, annotations => Assert.True(annotations is { Advertised: null, NeedsAddresses: true }));
+        Assert.Empty(MissingPodAnnotations.Of((KafkaCluster)cluster.Value, world.Observed));
     }
 
     [Fact]
@@ -201,17 +201,18 @@ public sealed class MissingPodAnnotationsTests
             ),
         ];
 
-    /// <summary>Annotates each broker pod with the address of its Kubernetes node.</summary>
-    private static World WithHostAddresses(World world)
+    /// <summary>Records the address of the Kubernetes node of each broker in the status.</summary>
+    private static World WithHostAddresses(World world, int brokers = 3)
     {
-        for (var ordinal = 0; ordinal < 3; ordinal++)
-            world.Annotate(
-                ResourceType.Pods,
-                $"orders-brokers-{ordinal}",
-                "gitopskafka.io/host-addresses",
-                $"InternalIP=10.0.0.1{ordinal}"
+        var entries =
+            from ordinal in Enumerable.Range(0, brokers)
+            select JsonNode.Parse(
+                $$"""{"podUid": "pod-{{ordinal}}", "addresses": {"InternalIP": "10.0.0.1{{ordinal}}"} }"""
             );
-        return world;
+        return world.Edit(
+            key => key == World.Cluster().Manifest.Key,
+            json => json["status"]![HostAddresses.Field] = new JsonArray([.. entries])
+        );
     }
 
     private static DesiredResource ClusterWithListeners(params string[] listeners) =>
