@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Controllers.Clusters.Security;
 using GitOpsKafka.Controllers.Runner;
@@ -14,7 +15,8 @@ namespace GitOpsKafka.Controllers.Clusters;
 internal sealed class AdmissionCheckStep(
     ObjectWriter writer,
     ScalingRecordStep recordScaling,
-    SecurityRecordStep recordSecurity
+    SecurityRecordStep recordSecurity,
+    LogLevelMarkStep markLogLevels
 ) : IClusterStep
 {
     public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
@@ -31,6 +33,7 @@ internal sealed class AdmissionCheckStep(
         // The denial has ended in between. The next plan no longer knows the previous spec.
         await recordSecurity.ExecuteAsync(run, cancellationToken);
         await recordScaling.ExecuteAsync(run, cancellationToken);
+        await markLogLevels.ExecuteAsync(run, cancellationToken);
         return new ClusterStepResult.Replan();
     }
 

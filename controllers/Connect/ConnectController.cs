@@ -47,21 +47,22 @@ internal sealed class ConnectController(
             return new StepResult.Done(new Outcome.Superseded(0));
         if (change?.Blocked is { } blocked)
             return new StepResult.Failed(blocked, isRetried: blocked.Code == TerminatingResources.Code);
+        var live = observed.Find(run.Desired.Manifest.Key);
         var writes = (change?.Effects ?? []).OfType<Effect.ApplyObject>().ToList();
         if (writes.Count > 0)
         {
             await writer.Preflight.CheckAsync(run, writes, cancellationToken);
-            await logLevels.BeginAsync(change, cancellationToken);
+            if (await logLevels.BeginAsync(live, change, cancellationToken))
+                return new StepResult.Replan();
             await WriteAsync(run, writes, observed, cancellationToken);
             return run.DetectRevertedWrites(writes) is { } reverted ? WaitFor(reverted) : new StepResult.Replan();
         }
 
-        if (change?.Effects.OfType<SetLogLevels>().SingleOrDefault() is { } levels)
-        {
-            await logLevels.BeginAsync(change, cancellationToken);
-            if (await SetLevelsAsync(run, levels, cancellationToken) is { } waitingFor)
-                return WaitFor(waitingFor);
-        }
+        var levels = change?.Effects.OfType<SetLogLevels>().SingleOrDefault();
+        if (levels is not null && await SetLevelsAsync(run, levels, cancellationToken) is { } waitingFor)
+            return WaitFor(waitingFor);
+        if (includesPods)
+            await logLevels.CompleteAsync(live, levels?.Pods ?? [], observed, cancellationToken);
 
         var workers = observed.Find(ConnectRenderer.StatefulSetKeyOf(connect.Key));
         // If the workers do not exist, one of their inputs is missing. The status names it, and the reconciler requests
@@ -88,7 +89,7 @@ internal sealed class ConnectController(
     private static StepResult.Requeue WaitFor(string waitingFor) =>
         StepResult.Requeue.ForRollout(waitingFor, progress: waitingFor, Deadline);
 
-    /// <summary>One request reaches all workers. A new pod needs it too, because its file may be outdated.</summary>
+    /// <summary>One request reaches all workers.</summary>
     /// <returns>A phrase that follows "waiting for"; null if the levels are set.</returns>
     private async Task<string?> SetLevelsAsync(ChangeRun run, SetLogLevels effect, CancellationToken cancellationToken)
     {
@@ -107,8 +108,6 @@ internal sealed class ConnectController(
         }
 
         run.RecordOnce(effect);
-        foreach (var pod in effect.Pods)
-            await logLevels.CompleteAsync(pod, cancellationToken);
         return null;
     }
 

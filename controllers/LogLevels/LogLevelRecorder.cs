@@ -2,35 +2,64 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rendering;
 
 namespace GitOpsKafka.Controllers.LogLevels;
 
 /// <summary>
-/// Records on a pod that its log levels are managed, so that any worker resets them after their removal from the spec.
-/// It also reports failures. Thread-safe.
+/// Records in the status which pods need new log levels, so that any worker sets them, also after their removal from the
+/// spec. It also reports failures. Thread-safe.
 /// </summary>
-internal sealed class LogLevelRecorder(IKubernetesApi kubernetes, KubernetesEventRecorder events, TimeProvider time)
+internal sealed class LogLevelRecorder(StatusWriter status, KubernetesEventRecorder events, TimeProvider time)
 {
-    /// <summary>The value for a pod that may have any levels.</summary>
-    private const string Pending = "pending";
-
     private readonly MessageDeduplicator _failures = new(time);
 
     /// <summary>
-    /// Marks the pods of a change before its manifest is applied. A pod that is starting gets the mark too, because it
+    /// Records the pods of a change before its manifest is applied. That includes a pod that is starting, because it
     /// reads the previous levels from its file.
     /// </summary>
-    public async Task BeginAsync(Change? change, CancellationToken cancellationToken)
+    /// <returns>Whether the status was written.</returns>
+    public async Task<bool> BeginAsync(KubeObject? live, Change? change, CancellationToken cancellationToken)
     {
         var pods = (change?.Effects ?? []).OfType<SetLogLevels>().SelectMany(effect => effect.Pods);
-        foreach (var pod in pods.Where(pod => pod.RecordedHash != Pending))
-            await WriteAsync(pod.Pod, Pending, cancellationToken);
+        var added = pods.Where(pod => !pod.IsPending).Select(pod => pod.Pod.Key.Name).ToList();
+        if (live is null || added.Count == 0)
+            return false;
+        await status.WriteRecordAsync(
+            live,
+            PodLogLevels.PendingField,
+            current => PodLogLevels.PendingIn(current).Union(added, StringComparer.Ordinal).ToList(),
+            cancellationToken
+        );
+        return true;
     }
 
-    public Task CompleteAsync(PodLogLevels pod, CancellationToken cancellationToken) =>
-        pod.IsRecorded ? Task.CompletedTask : WriteAsync(pod.Pod, pod.Hash, cancellationToken);
+    /// <summary>
+    /// Removes the pods that have confirmed their levels from the record. It also removes the deleted pods, whose
+    /// successors read the new file.
+    /// </summary>
+    /// <param name="observed">Includes the pods of the resource.</param>
+    public async Task CompleteAsync(
+        KubeObject? live,
+        IEnumerable<PodLogLevels> confirmed,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        if (live is null || PodLogLevels.PendingIn(live).Count == 0)
+            return;
+        var others = observed
+            .InNamespace(ResourceType.Pods, live.Key.Namespace)
+            .Where(pod => !pod.IsTerminating)
+            .Select(pod => pod.Key.Name)
+            .Except(confirmed.Select(pod => pod.Pod.Key.Name), StringComparer.Ordinal);
+        await status.WriteRecordAsync(
+            live,
+            PodLogLevels.PendingField,
+            current => PodLogLevels.PendingIn(current).Intersect(others, StringComparer.Ordinal).ToList(),
+            cancellationToken
+        );
+    }
 
     public async Task ReportAsync(KubeObject? owner, ServerApiException failure, CancellationToken cancellationToken)
     {
@@ -38,18 +67,5 @@ internal sealed class LogLevelRecorder(IKubernetesApi kubernetes, KubernetesEven
             return;
         var message = $"failed to set the log levels; retrying: {failure.Message}";
         await events.RecordAsync(owner, "LogLevelsNotSet", message, isWarning: true, cancellationToken);
-    }
-
-    private async Task WriteAsync(KubeObject pod, string? value, CancellationToken cancellationToken)
-    {
-        try
-        {
-            var patch = pod.ToAnnotationPatch(NodeAnnotations.LogLevels, value);
-            await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
-        }
-        catch (KubernetesApiException replaced) when (replaced.IsConflict)
-        {
-            // The pod no longer exists, and the next pass finds its successor.
-        }
     }
 }

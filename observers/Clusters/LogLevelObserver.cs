@@ -37,14 +37,15 @@ internal sealed class LogLevelObserver(IKafkaAdminProvider kafka) : KindObserver
         CancellationToken cancellationToken
     )
     {
-        var nodes = NodeLogLevels.FindConfirmed(live.Find(ResourceKinds.ObjectOf(server)), live).ToList();
+        var cluster = live.Find(ResourceKinds.ObjectOf(server));
+        var nodes = NodeLogLevels.FindConfirmed(cluster, live).ToList();
         var levels = await Task.WhenAll(nodes.Select(node => TryReadAsync(server, node.Node, cancellationToken)));
         return new LoggersView(
             nodes
                 .Zip(levels)
                 .Where(pair => pair.Second is not null)
                 .ToImmutableDictionary(
-                    pair => LoggersView.KeyOf(pair.First.Desired.Pod),
+                    pair => LoggersView.KeyOf(pair.First.Desired.Pod, cluster),
                     pair => pair.Second!,
                     StringComparer.Ordinal
                 )

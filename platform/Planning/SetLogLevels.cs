@@ -20,6 +20,6 @@ public sealed record SetLogLevels(ImmutableArray<PodLogLevels> Pods) : Effect, I
     /// <summary>Returns one effect for each set of levels.</summary>
     internal static IEnumerable<SetLogLevels> For(IEnumerable<PodLogLevels> pods) =>
         pods.OrderBy(pod => pod.Pod.Key.Name, StringComparer.Ordinal)
-            .GroupBy(pod => pod.Hash ?? "", StringComparer.Ordinal)
+            .GroupBy(pod => string.Join(',', pod.Levels), StringComparer.Ordinal)
             .Select(same => new SetLogLevels(same.ToImmutableArray()));
 }

@@ -16,9 +16,4 @@ public static class NodeAnnotations
 
     /// <summary>The reason why a pod must restart although its configuration has not changed.</summary>
     public const string RestartReason = MetadataKeys.Prefix + "restart-for";
-
-    /// <summary>
-    /// The hash of the log levels that the process runs with. It is absent while it has the defaults.
-    /// </summary>
-    public const string LogLevels = MetadataKeys.Prefix + "log-levels";
 }

@@ -1,32 +1,30 @@
 using System.Collections.Immutable;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rendering;
 
-/// <summary>A pod with the log levels that it should have. Immutable.</summary>
+/// <summary>
+/// A pod with the log levels that it should have. A pod reads its levels from its file when it starts, so only the
+/// pods that exist during an edit need a request. The status of their resource lists them until then. Immutable.
+/// </summary>
 /// <param name="Levels">The result of <see cref="Logging.LevelsOf"/>.</param>
-public sealed record PodLogLevels(KubeObject Pod, ImmutableArray<KeyValuePair<string, LoggerLevel>> Levels)
+/// <param name="IsPending">Whether the status lists the pod, so that it may have any levels.</param>
+public sealed record PodLogLevels(
+    KubeObject Pod,
+    ImmutableArray<KeyValuePair<string, LoggerLevel>> Levels,
+    bool IsPending
+)
 {
-    /// <summary>The desired value of <see cref="NodeAnnotations.LogLevels"/>; null if no level is declared.</summary>
-    public string? Hash => Levels.IsEmpty ? null : TextHash.Of(string.Join(',', Levels))[..16];
+    public const string PendingField = "logLevelsPending";
 
-    /// <summary>Also true if no level was ever declared. Such a pod's levels are left to its operators.</summary>
-    public bool IsRecorded => RecordedHash == Hash;
+    public const string FieldDescription = "The pods that have not confirmed a change of their log levels yet.";
 
     public bool IsRunning => Pod.IsConditionTrue("Ready") && !Pod.IsTerminating;
 
-    public string? RecordedHash => Pod.Annotation(NodeAnnotations.LogLevels);
-
     /// <summary>Whether the pod runs, and has not confirmed its levels.</summary>
-    public bool IsDue => IsRunning && !IsRecorded;
+    public bool IsDue => IsRunning && IsPending;
 
-    /// <summary>Returns the pod as it is after a worker has set its levels.</summary>
-    internal KubeObject AssumeRecorded()
-    {
-        var json = Pod.ToNode();
-        (json["metadata"]!["annotations"] ??= new JsonObject())[NodeAnnotations.LogLevels] = Hash;
-        return KubeObject.Of(ResourceType.Pods, json);
-    }
+    /// <summary>Returns the names of the pods that the status of a resource lists.</summary>
+    public static IReadOnlyList<string> PendingIn(KubeObject? live) => live?.Status.Read<string[]>(PendingField) ?? [];
 }

@@ -22,6 +22,9 @@ internal sealed record KafkaNode(int Id, string Role, string Host, string? Versi
     /// <summary>The content of <c>server.properties</c> when the node became ready; null if it is unknown.</summary>
     public string? Properties { get; init; }
 
+    /// <summary>The configuration of Log4j when the node became ready; null if it is unknown.</summary>
+    public string? LoggingFile { get; init; }
+
     /// <summary>Whether the node is a broker in ZooKeeper mode.</summary>
     public bool UsesZooKeeper => Properties?.Contains("\nbroker.id=", StringComparison.Ordinal) == true;
 

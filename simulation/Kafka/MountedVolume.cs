@@ -32,6 +32,12 @@ internal sealed record MountedVolume(string Path, bool IsConfigured, string PvcU
     public static string? PropertiesOf(KubeObject pod, ObjectStore store) =>
         ConfigMapOf(pod, store)?.At("data")?.Text("server.properties");
 
+    /// <summary>Returns the configuration of Log4j that the pod mounts, or null if there is none.</summary>
+    public static string? LoggingFileOf(KubeObject pod, ObjectStore store) =>
+        ConfigMapOf(pod, store)?.At("data") is { } files
+            ? files.Text("log4j2.yaml") ?? files.Text("log4j.properties")
+            : null;
+
     /// <summary>Returns whether the start script would format the node as an observer.</summary>
     public static bool HasQuorumMarker(KubeObject pod, ObjectStore store) =>
         ConfigMapOf(pod, store)

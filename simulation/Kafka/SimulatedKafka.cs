@@ -125,6 +125,7 @@ public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
                             NodeOf(pod).IsInitialVoter && !(isReady && MountedVolume.HasQuorumMarker(pod, _store)),
                         Volumes = isReady ? MountedVolume.Of(pod, _store) : [],
                         Properties = isReady ? MountedVolume.PropertiesOf(pod, _store) : null,
+                        LoggingFile = isReady ? MountedVolume.LoggingFileOf(pod, _store) : null,
                     },
                     isReady
                 );

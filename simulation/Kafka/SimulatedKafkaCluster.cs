@@ -164,7 +164,7 @@ public sealed class SimulatedKafkaCluster
             Migration.OnNodeChanged(node, isReady, Id);
             if (node.IsZooKeeper)
                 return;
-            Loggers.OnNodeChanged(node.Id, isReady);
+            Loggers.OnNodeChanged(node, isReady);
 
             // Retained volumes have the ID of a migrated cluster.
             if (isReady && node is { Role: "controller", ClusterId: { } formatted } && Id.Length > 0)

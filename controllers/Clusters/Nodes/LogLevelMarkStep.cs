@@ -5,9 +5,8 @@ namespace GitOpsKafka.Controllers.Clusters.Nodes;
 /// <summary>Marks the pods whose log levels are about to change.</summary>
 internal sealed class LogLevelMarkStep(LogLevelRecorder recorder) : IClusterStep
 {
-    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
-    {
-        await recorder.BeginAsync(run.Change, cancellationToken);
-        return new ClusterStepResult.Continue();
-    }
+    public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken) =>
+        await recorder.BeginAsync(run.Live, run.Change, cancellationToken)
+            ? new ClusterStepResult.Replan()
+            : new ClusterStepResult.Continue();
 }

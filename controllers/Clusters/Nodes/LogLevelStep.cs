@@ -30,8 +30,10 @@ internal sealed class LogLevelStep(IKafkaAdminProvider kafka, LogLevelObserver o
         }
 
         var effects = (change?.Effects ?? []).OfType<SetLogLevels>().ToList();
+        var confirmed = new List<PodLogLevels>();
         foreach (var effect in effects)
-            await ApplyAsync(run, effect, cancellationToken);
+            confirmed.AddRange(await ApplyAsync(run, effect, cancellationToken));
+        await recorder.CompleteAsync(run.Live, confirmed, run.Observed, cancellationToken);
         if (run.RepairWaits.Count > waits)
             return new ClusterStepResult.Continue();
         run.AreLogLevelsCompared = true;
@@ -42,7 +44,12 @@ internal sealed class LogLevelStep(IKafkaAdminProvider kafka, LogLevelObserver o
             : new ClusterStepResult.Replan();
     }
 
-    private async Task ApplyAsync(ClusterRun run, SetLogLevels effect, CancellationToken cancellationToken)
+    /// <returns>The pods that have confirmed their levels.</returns>
+    private async Task<List<PodLogLevels>> ApplyAsync(
+        ClusterRun run,
+        SetLogLevels effect,
+        CancellationToken cancellationToken
+    )
     {
         var nodes = NodeLogLevels.Of(run.Cluster, run.Observed).ToDictionary(node => node.Desired.Pod.Key);
         var done = new List<PodLogLevels>();
@@ -51,7 +58,6 @@ internal sealed class LogLevelStep(IKafkaAdminProvider kafka, LogLevelObserver o
             try
             {
                 await SetLevelsAsync(kafka.For(run.Cluster.Key), nodes[pod.Pod.Key], cancellationToken);
-                await recorder.CompleteAsync(pod, cancellationToken);
                 done.Add(pod);
             }
             catch (ServerApiException failure)
@@ -63,6 +69,7 @@ internal sealed class LogLevelStep(IKafkaAdminProvider kafka, LogLevelObserver o
 
         if (done.Count > 0)
             run.RecordOnce(effect with { Pods = [.. done] });
+        return done;
     }
 
     private static async Task SetLevelsAsync(IKafkaAdmin admin, NodeLogLevels node, CancellationToken cancellationToken)

@@ -18,6 +18,7 @@ using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Policies;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
@@ -97,6 +98,7 @@ public sealed class ClusterKind
         ScalingRecord.Field,
         ManagedQuotas.Field,
         HostAddresses.Field,
+        PodLogLevels.PendingField,
     ];
 
     public override ImmutableArray<OperationType> Operations { get; } =
@@ -288,7 +290,7 @@ public sealed class ClusterKind
         AssumedCluster.StatusOf((KafkaCluster)assumed.Value, assumed.Uid);
 
     internal override IEnumerable<KubeObject> AssumeAnnotations(Resource resource, ObservedState assumed) =>
-        AssumedCluster.Annotate((KafkaCluster)resource, assumed);
+        AssumedCluster.AdvertiseAddresses((KafkaCluster)resource, assumed);
 
     internal override IEnumerable<string> FindLiveFacts(Change change, Resource? previous) =>
         previous is KafkaCluster before && change.Desired?.Value is KafkaCluster after

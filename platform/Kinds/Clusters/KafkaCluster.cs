@@ -16,6 +16,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;
 using GitOpsKafka.Platform.Status;
@@ -472,6 +473,9 @@ public sealed record KafkaClusterStatus
         "The values of spec.config that Kafka last rejected. They are not applied while Kafka cannot validate them."
     )]
     public IReadOnlyList<string>? RejectedConfig { get; init; }
+
+    [Description(PodLogLevels.FieldDescription)]
+    public IReadOnlyList<string>? LogLevelsPending { get; init; }
 
     [Description("The pods that cannot be scheduled, and whose volumes the worker has checked.")]
     public IReadOnlyList<UnschedulablePod>? UnschedulablePods { get; init; }

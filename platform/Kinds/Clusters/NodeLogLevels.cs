@@ -1,5 +1,6 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -17,27 +18,23 @@ public sealed record NodeLogLevels(BrokerView Node, PodLogLevels Desired)
         from role in new ClusterIdentity(ClusterLayout.AddPoolsTo(cluster, observed), "").Roles
         where !role.IsZooKeeper
         let levels = Logging.LevelsOf(role.Spec.Logging)
+        let pending = PodLogLevels.PendingIn(cluster.FindLiveIn(observed))
         from ordinal in role.Ordinals
         let pod = observed.FindIfObserved(role.Identity.Key(ResourceType.Pods, role.PodName(ordinal)))
         where pod is not null
         select new NodeLogLevels(
             new BrokerView(role.IdOffset + ordinal, role.Host(pod.Key.Name), role.ProbePort, null),
-            new PodLogLevels(pod, levels)
+            new PodLogLevels(pod, levels, pending.Contains(pod.Key.Name, StringComparer.Ordinal))
         );
 
-    /// <summary>Returns the running nodes that have confirmed declared levels. Only those can drift.</summary>
+    /// <summary>Returns the running nodes that should have their declared levels already. Only those can drift.</summary>
     public static IEnumerable<NodeLogLevels> FindConfirmed(KubeObject? live, ObservedState observed) =>
         live is not null
         && observed.Objects.ContainsKey(ResourceType.Pods)
-        && observed
-            .InNamespace(ResourceType.Pods, live.Key.Namespace)
-            .Any(pod =>
-                pod.Label(MetadataKeys.Cluster) == live.Key.Name
-                && pod.Annotation(NodeAnnotations.LogLevels) is not null
-            )
         && ReadableClusters.TryRead(live) is { } cluster
+        && Array.Exists(NodeGroup.Of(cluster), nodes => nodes.Role.Logging is not null)
             ? Of(cluster, observed)
-                .Where(node => node.Desired is { Levels.IsEmpty: false, IsRecorded: true, IsRunning: true })
+                .Where(node => node.Desired is { Levels.IsEmpty: false, IsPending: false, IsRunning: true })
             : [];
 
     /// <summary>

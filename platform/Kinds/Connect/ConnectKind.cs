@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.FollowUps;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -39,6 +40,8 @@ public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>, IHeldKi
     public override DeletionPolicy Deletion => base.Deletion with { DeletesGeneratedSecrets = true };
 
     public override ImmutableArray<ResourceType> GeneratedTypes => ConnectRenderer.Types;
+
+    public override ImmutableArray<string> StatusRecords { get; } = [PodLogLevels.PendingField];
 
     public bool StaysReadyWhileHeld => true;
 
@@ -85,11 +88,6 @@ public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>, IHeldKi
             .Select(topic => holds.OnTopic(cluster, topic.Name))
             .FirstOrDefault(hold => hold is not null);
     }
-
-    internal override IEnumerable<KubeObject> AssumeAnnotations(Resource resource, ObservedState assumed) =>
-        from pod in ConnectPlanning.LogLevelsOf((KafkaConnect)resource, assumed)
-        where !pod.IsRecorded
-        select pod.AssumeRecorded();
 
     /// <summary>The Secret of a removed mirror stays as long as the workers mount it.</summary>
     internal override IEnumerable<FollowUp> ListFollowUps(FollowUpContext context)

@@ -41,13 +41,17 @@ internal static class ConnectPlanning
     }
 
     /// <summary>Returns the pods of the workers with their desired levels; empty if pods were not observed.</summary>
-    public static IEnumerable<PodLogLevels> LogLevelsOf(KafkaConnect connect, ObservedState observed) =>
-        observed.Objects.ContainsKey(ResourceType.Pods)
-            ? observed
-                .InNamespace(ResourceType.Pods, connect.Metadata.Namespace)
-                .Where(pod => pod.Label(MetadataKeys.Cluster) == ConnectRenderer.LabelOf(connect.Metadata.Name))
-                .Select(pod => new PodLogLevels(pod, Logging.LevelsOf(connect.Spec.Logging)))
-            : [];
+    public static IEnumerable<PodLogLevels> LogLevelsOf(KafkaConnect connect, ObservedState observed)
+    {
+        if (!observed.Objects.ContainsKey(ResourceType.Pods))
+            return [];
+        var levels = Logging.LevelsOf(connect.Spec.Logging);
+        var pending = PodLogLevels.PendingIn(observed.FindIfObserved(ResourceKinds.ObjectOf(connect.Key)));
+        return observed
+            .InNamespace(ResourceType.Pods, connect.Metadata.Namespace)
+            .Where(pod => pod.Label(MetadataKeys.Cluster) == ConnectRenderer.LabelOf(connect.Metadata.Name))
+            .Select(pod => new PodLogLevels(pod, levels, pending.Contains(pod.Key.Name, StringComparer.Ordinal)));
+    }
 
     /// <summary>
     /// Returns the objects that are missing or differ, in apply order. The result is empty while a dependency is

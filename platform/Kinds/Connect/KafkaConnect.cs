@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Connect;
@@ -108,4 +109,7 @@ public sealed record KafkaConnectStatus : StatelessPodsStatus
 {
     [Description("Plugins that are installed on the workers.")]
     public IReadOnlyList<ConnectorPlugin> ConnectorPlugins { get; init; } = [];
+
+    [Description(PodLogLevels.FieldDescription)]
+    public IReadOnlyList<string>? LogLevelsPending { get; init; }
 }

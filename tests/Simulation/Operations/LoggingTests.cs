@@ -40,8 +40,18 @@ public sealed class LoggingTests
 
             Assert.All(await LevelsAsync(cluster, 2), level => Assert.Equal("INFO", level));
             Assert.All(await LevelsAsync(cluster, 1001), level => Assert.Equal("INFO", level));
-            Assert.Null(cluster.Pod("brokers-2")!.Annotation(NodeAnnotations.LogLevels));
+            Assert.Empty(PodLogLevels.PendingIn(cluster.Live));
             Assert.Equal(pods, cluster.UidsOf(ResourceType.Pods));
+        });
+
+    [Theory]
+    [InlineData("3.9.2")]
+    [InlineData("4.3.1")]
+    public void Node_starts_with_the_declared_levels(string version) =>
+        OperatedCluster.Run($"version: {version}, {Verbose}", async cluster =>
+        {
+            Assert.Equal(["WARN", "ERROR", "DEBUG", "WARN", "WARN"], await LevelsAsync(cluster, 2));
+            Assert.Empty(PodLogLevels.PendingIn(cluster.Live));
         });
 
     [Fact]

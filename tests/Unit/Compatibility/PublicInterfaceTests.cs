@@ -24,6 +24,7 @@ public sealed class PublicInterfaceTests
         "metadata gitopskafka.io/grow-reason",
         "metadata gitopskafka.io/host-addresses",
         "metadata gitopskafka.io/listener-revisions",
+        "metadata gitopskafka.io/log-levels",
         "metadata gitopskafka.io/parents",
         "metadata gitopskafka.io/pending-config",
         "metadata gitopskafka.io/pods-before-fix",

@@ -197,11 +197,6 @@ internal static class AnnotationsPage
         ],
         ["gitopskafka.io/cluster-id", "PVC of a controller", "The ID of a cluster that has migrated from ZooKeeper."],
         [
-            "gitopskafka.io/log-levels",
-            "Kafka or Kafka Connect pod",
-            "Records that the worker manages the log levels of the pod.",
-        ],
-        [
             "gitopskafka.io/migration",
             "ConfigMaps and StatefulSets of Kafka nodes",
             "The state of a migration from ZooKeeper to KRaft.",

@@ -50,23 +50,8 @@ internal static class AssumedCluster
         };
     }
 
-    /// <summary>Returns the pods with the annotations that a worker adds.</summary>
-    public static IEnumerable<KubeObject> Annotate(KafkaCluster cluster, ObservedState assumed)
-    {
-        var pods = AdvertiseAddresses(cluster, assumed).ToDictionary(pod => pod.Key);
-        foreach (
-            var levels in NodeLogLevels.Of(cluster, assumed).Select(node => node.Desired).Where(pod => !pod.IsRecorded)
-        )
-        {
-            var key = levels.Pod.Key;
-            pods[key] = (levels with { Pod = pods.GetValueOrDefault(key) ?? levels.Pod }).AssumeRecorded();
-        }
-
-        return pods.Values;
-    }
-
     /// <summary>Returns the broker pods with their advertised addresses, if the manifest determines those.</summary>
-    private static IEnumerable<KubeObject> AdvertiseAddresses(KafkaCluster cluster, ObservedState assumed)
+    public static IEnumerable<KubeObject> AdvertiseAddresses(KafkaCluster cluster, ObservedState assumed)
     {
         if (HasAssignedAddresses(cluster))
             yield break;

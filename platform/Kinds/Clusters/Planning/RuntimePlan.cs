@@ -26,13 +26,17 @@ internal sealed record RuntimePlan(ImmutableArray<Effect> Effects, ExternalDiffe
         foreach (var node in NodeLogLevels.Of(cluster, observed))
         {
             var pod = node.Desired;
-            if (pod.IsDue || before.Exists(other => other.Pod.Key == pod.Pod.Key && other.Hash != pod.Hash))
+            if (
+                pod.IsDue
+                || before.Exists(other => other.Pod.Key == pod.Pod.Key && !other.Levels.SequenceEqual(pod.Levels))
+            )
             {
                 pods.Add(pod);
                 versions.Add(pod.Pod.Uid);
             }
             else if (
-                view?.Pods.GetValueOrDefault(LoggersView.KeyOf(pod.Pod)) is { } actual
+                pod is { Levels.IsEmpty: false, IsPending: false }
+                && view?.Pods.GetValueOrDefault(LoggersView.KeyOf(pod.Pod, difference.Live)) is { } actual
                 && node.NextChanges(actual) is { Count: > 0 } changes
             )
             {

@@ -306,8 +306,8 @@ public static class ClusterStatus
     }
 
     /// <summary>
-    /// Returns whether Kafka has yet to confirm the quotas or log levels of the active spec. A pod that starts after
-    /// the change does not count, because it reads the levels from its file.
+    /// Returns whether Kafka has yet to confirm the quotas or log levels of the active spec. A pod that was down during
+    /// the change does not count, because it may stay down.
     /// </summary>
     private static bool AwaitsRuntimeSettings(KafkaCluster cluster, KubeObject live, ObservedState observed) =>
         (

@@ -102,8 +102,6 @@ internal static class PlanOracle
             Effect.ReplaceObject replace => ObjectName.Of(replace.Desired.Key) == write.Target,
             Effect.DeleteObject delete => ObjectName.Of(delete.Key) == write.Target,
             UserEffect.DeleteSecret former => (name.Sort, name.Name, write.Verb) == ("Secret", former.Secret, "delete"),
-            SetLogLevels set => (name.Sort, write.Verb) is ("Pod", "update")
-                && set.Pods.Any(pod => pod.Pod.Key.Name == name.Name),
             ClusterEffect.ResizeNodes resize => write.Verb == "update"
                 && resize.Pods.Any(pod => ObjectName.Of(pod.Pod.Key) == write.Target),
             ClusterEffect.RestartNodes restart => name.Sort == "Pod" && restart.Pods.Contains(name.Name),
