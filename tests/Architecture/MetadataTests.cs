@@ -37,7 +37,7 @@ public sealed partial class MetadataTests
         // The pod reads them.
         .. Keys("advertised rack"),
         // They say what one pod runs with, and end with that pod.
-        .. Keys("config-hash internal-principals version"),
+        .. Keys("config-hash version"),
         // They stay with a volume, which can outlast its cluster and the records of its operations.
         .. Keys("cluster-id former-reclaim-policy grown-offline retained-config"),
         // They change in the same write as a generated object, and keep what the spec no longer has or never had.

@@ -1,7 +1,8 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Simulation.Operations;
 using GitOpsKafka.Tests.Support.Generated.Platform;
@@ -32,23 +33,25 @@ public sealed class PrincipalIsolationTests
             var refused = await cluster.PlanAsync(Spec("", OAuthListener));
             Assert.Contains(refused.Rejections, text => text.Contains("set spec.isolateInternalPrincipals to true"));
 
-            var started = new List<string?>();
+            var started = new List<IsolationPhase?>();
             cluster.Kubernetes.Store.Subscribe(change =>
             {
                 if (change.Type == WatchEventType.Added && change.Object.Key.Type == ResourceType.Pods)
-                    started.Add(change.Object.Annotation(NodeAnnotations.Isolation));
+                    started.Add(
+                        Principals.PhaseOf(MountedVolume.PropertiesOf(change.Object, cluster.Kubernetes.Store)!)
+                    );
             });
             await cluster.ApplyAsync(Spec("isolateInternalPrincipals: true,", ""));
 
             Assert.Equal(
                 [
-                    .. Enumerable.Repeat(nameof(IsolationPhase.Isolating), 4),
-                    .. Enumerable.Repeat(nameof(IsolationPhase.Isolated), 4),
+                    .. Enumerable.Repeat<IsolationPhase?>(IsolationPhase.Isolating, 4),
+                    .. Enumerable.Repeat<IsolationPhase?>(IsolationPhase.Isolated, 4),
                 ],
                 started
             );
             await cluster.ApplyAsync(Spec("", OAuthListener));
-            Assert.Null(cluster.Live.At("status", "internalPrincipals"));
+            Assert.Equal("Isolated", cluster.Live.At("status", "internalPrincipals")?.GetString());
             Assert.Contains("\nsuper.users=User: gitopskafka-node;User: gitopskafka-operator\n", Properties(cluster));
             Assert.Empty(platform.Violations);
             return true;

@@ -179,11 +179,6 @@ internal static class AnnotationsPage
             "On a trust Secret, the time at which a CA was last added. On a Secret with node certificates, "
                 + "the time at which the trusted cluster CAs last changed.",
         ],
-        [
-            "gitopskafka.io/internal-principals",
-            "Kafka pod",
-            "How far the node has [isolated](../guides/listeners.md#super-users) the internal principals.",
-        ],
         ["gitopskafka.io/change", "Resource", "The id of the last applied change."],
         [
             "gitopskafka.io/file",

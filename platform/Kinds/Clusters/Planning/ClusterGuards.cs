@@ -72,7 +72,7 @@ internal static class ClusterGuards
         ObservedState observed
     )
     {
-        if (previous is null || PrincipalIsolation.FindUnfinishedPhase(cluster, observed) is null)
+        if (previous is null || !PrincipalIsolation.IsUnfinished(cluster, previous, observed))
             return null;
         var added = PrincipalIsolation
             .OAuthListenersOf(cluster)

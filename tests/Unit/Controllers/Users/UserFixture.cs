@@ -66,11 +66,7 @@ internal sealed class UserFixture
                 )
             );
             await SetBootstrapAddressAsync("orders-bootstrap:9093");
-            var brokers = Brokers().ToNode();
-            brokers["spec"]!["template"]!["metadata"]!["annotations"] = Patch(
-                """{"gitopskafka.io/internal-principals": "Isolated"}"""
-            );
-            await _platform.ApplyAsync(KubeObject.Of(ResourceType.StatefulSets, brokers));
+            await _platform.ApplyAsync(Brokers());
             await _platform.WaitAsync(15);
             await test();
         });
