@@ -85,6 +85,8 @@ internal sealed class NodeFactsLoop(
         if (isWritten)
             _missingRacks.Clear(missing.Pod);
         else if (_missingRacks.IsNew(missing.Pod, $"{missing.NodeName} {missing.TopologyKey}"))
+        {
+            logger.NodeHasNoRack(missing.Pod.Key.ToString(), missing.NodeName, missing.TopologyKey!);
             await events.RecordAsync(
                 cluster,
                 "NodeHasNoRack",
@@ -93,6 +95,8 @@ internal sealed class NodeFactsLoop(
                 isWarning: true,
                 cancellationToken
             );
+        }
+
         return isWritten;
     }
 

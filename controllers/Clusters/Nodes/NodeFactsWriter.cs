@@ -3,15 +3,12 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.Clusters.Nodes;
 
 /// <summary>Annotates a pod with the values that <see cref="MissingPodAnnotations"/> lists.</summary>
-internal sealed class NodeFactsWriter(IKubernetesApi kubernetes, TimeProvider time, ILogger<NodeFactsWriter> logger)
+internal sealed class NodeFactsWriter(IKubernetesApi kubernetes)
 {
-    private readonly MessageDeduplicator _missingRacks = new(time);
-
     /// <summary>Records for the controllers that their quorum has formed.</summary>
     public Task RecordFormedQuorumAsync(KubeObject formed, CancellationToken cancellationToken) =>
         kubernetes.ApplyAsync(formed, ApplyOptions.WorkerPatch, cancellationToken);
@@ -45,14 +42,6 @@ internal sealed class NodeFactsWriter(IKubernetesApi kubernetes, TimeProvider ti
             new ObjectKey(ResourceType.Nodes, "", missing.NodeName),
             cancellationToken
         );
-        if (node?.Label(label) is { Length: > 0 } rack)
-        {
-            _missingRacks.Clear(missing.Pod);
-            return rack;
-        }
-
-        if (_missingRacks.IsNew(missing.Pod, $"{missing.NodeName} {label}"))
-            logger.NodeHasNoRack(missing.Pod.Key.ToString(), missing.NodeName, label);
-        return null;
+        return node?.Label(label) is { Length: > 0 } rack ? rack : null;
     }
 }

@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Support.Workers;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Nodes;
@@ -38,7 +37,7 @@ public sealed class NodeFactsWriterTests
             new ApplyOptions(MetadataKeys.FieldManager),
             default
         );
-        var writer = new NodeFactsWriter(_api, TimeProvider.System, NullLogger<NodeFactsWriter>.Instance);
+        var writer = new NodeFactsWriter(_api);
 
         Assert.True(
             await writer.WriteAsync(
