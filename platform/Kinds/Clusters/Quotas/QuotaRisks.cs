@@ -13,7 +13,7 @@ internal static class QuotaRisks
     /// </summary>
     public static IEnumerable<Hazard> Between(IReadOnlyList<ClientQuota>? previous, IReadOnlyList<ClientQuota>? desired)
     {
-        var (before, after) = (LimitsOf(previous), LimitsOf(desired));
+        var (before, after) = (QuotaPlanning.LimitsOf(previous), QuotaPlanning.LimitsOf(desired));
         var isLowered = after.Any(quota =>
             IsStricter(before.GetValueOrDefault(quota.Key, QuotaLimits.None), quota.Value)
         );
@@ -53,9 +53,4 @@ internal static class QuotaRisks
         T? Pick<T>(Func<QuotaLimits, T?> limit)
             where T : struct => limit(before) is not null && limit(after) is null ? limit(fallback) : null;
     }
-
-    private static Dictionary<QuotaEntity, QuotaLimits> LimitsOf(IReadOnlyList<ClientQuota>? quotas) =>
-        (quotas ?? [])
-            .DistinctBy(quota => quota.ToEntity())
-            .ToDictionary(quota => quota.ToEntity(), quota => quota.ToLimits());
 }
