@@ -29,17 +29,15 @@ public sealed partial class MetadataTests
         "setup.gitopskafka.io/defaults-hash",
         // Only the webhook knows the user, and it can change only the object in the request.
         .. Keys("approved-by canceled-by"),
-        // They must survive a restore of a cluster without its status, because they say what to finish or to remove.
-        .. Keys("quotas scaling security"),
+        // It must survive a restore of a cluster without its status, because it says which ports the nodes use.
+        .. Keys("security"),
         // They change in the same write as the credential or the CA in a Secret.
         .. Keys("ca-rotated-for ca-trusted-since"),
         .. Keys("password-revision previous-user-name rotated-at"),
         // The pod reads them.
         .. Keys("advertised rack"),
         // They say what one pod runs with, and end with that pod.
-        .. Keys("config-hash internal-principals log-levels version"),
-        // Only the worker may read Nodes. Without it, a certificate would lose the address that its broker advertises.
-        .. Keys("host-addresses"),
+        .. Keys("config-hash version"),
         // They stay with a volume, which can outlast its cluster and the records of its operations.
         .. Keys("cluster-id retained-config"),
         // They change in the same write as a generated object, and keep what the spec no longer has or never had.
@@ -55,6 +53,8 @@ public sealed partial class MetadataTests
         .. Keys("reconcile-requested-at replace restart-for rotate rotate-ca suspend unused"),
         // The annotations that a rule rejects.
         .. Keys("accept-gaps accept-schema-id-loss acknowledge-data-loss allow-credential-change delete finalize"),
+        // The annotations that a migration moves to the status.
+        .. Keys("quotas scaling"),
         // The labels and the finalizer.
         .. Keys("cluster mounted-by operator pool resource-uid retained-volumes role route-kind sla-history source"),
         .. Keys("teardown"),

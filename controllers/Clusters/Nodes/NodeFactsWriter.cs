@@ -3,15 +3,12 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.Clusters.Nodes;
 
 /// <summary>Annotates a pod with the values that <see cref="MissingPodAnnotations"/> lists.</summary>
-internal sealed class NodeFactsWriter(IKubernetesApi kubernetes, TimeProvider time, ILogger<NodeFactsWriter> logger)
+internal sealed class NodeFactsWriter(IKubernetesApi kubernetes)
 {
-    private readonly MessageDeduplicator _missingRacks = new(time);
-
     /// <summary>Records for the controllers that their quorum has formed.</summary>
     public Task RecordFormedQuorumAsync(KubeObject formed, CancellationToken cancellationToken) =>
         kubernetes.ApplyAsync(formed, ApplyOptions.WorkerPatch, cancellationToken);
@@ -21,17 +18,11 @@ internal sealed class NodeFactsWriter(IKubernetesApi kubernetes, TimeProvider ti
     /// </returns>
     public async Task<bool> WriteAsync(MissingPodAnnotations missing, CancellationToken cancellationToken)
     {
-        var node =
-            missing.TopologyKey is null && !missing.NeedsAddresses
-                ? null
-                : await kubernetes.GetAsync(new ObjectKey(ResourceType.Nodes, "", missing.NodeName), cancellationToken);
         var annotations = new JsonObject();
-        SetAnnotation(
-            NodeRuntimeAnnotations.Rack,
-            missing.TopologyKey is { } label ? FindRack(missing, node, label) : null
-        );
-        SetAnnotation(NodeRuntimeAnnotations.HostAddresses, missing.NeedsAddresses ? HostAddresses.Of(node) : null);
-        SetAnnotation(NodeRuntimeAnnotations.Advertised, missing.Advertised);
+        if (missing.TopologyKey is { } label && await FindRackAsync(missing, label, cancellationToken) is { } rack)
+            annotations[NodeRuntimeAnnotations.Rack] = rack;
+        if (missing.Advertised is not null)
+            annotations[NodeRuntimeAnnotations.Advertised] = missing.Advertised;
         if (annotations.Count > 0)
             await kubernetes.ApplyAsync(
                 missing.Pod.ToApplyPatch("metadata", new JsonObject { ["annotations"] = annotations }),
@@ -39,25 +30,18 @@ internal sealed class NodeFactsWriter(IKubernetesApi kubernetes, TimeProvider ti
                 cancellationToken
             );
         return missing.TopologyKey is null || annotations.ContainsKey(NodeRuntimeAnnotations.Rack);
-
-        // A null would remove the annotation.
-        void SetAnnotation(string name, string? value)
-        {
-            if (value is not null)
-                annotations[name] = value;
-        }
     }
 
-    private string? FindRack(MissingPodAnnotations missing, KubeObject? node, string label)
+    private async Task<string?> FindRackAsync(
+        MissingPodAnnotations missing,
+        string label,
+        CancellationToken cancellationToken
+    )
     {
-        if (node?.Label(label) is { Length: > 0 } rack)
-        {
-            _missingRacks.Clear(missing.Pod);
-            return rack;
-        }
-
-        if (_missingRacks.IsNew(missing.Pod, $"{missing.NodeName} {label}"))
-            logger.NodeHasNoRack(missing.Pod.Key.ToString(), missing.NodeName, label);
-        return null;
+        var node = await kubernetes.GetAsync(
+            new ObjectKey(ResourceType.Nodes, "", missing.NodeName),
+            cancellationToken
+        );
+        return node?.Label(label) is { Length: > 0 } rack ? rack : null;
     }
 }

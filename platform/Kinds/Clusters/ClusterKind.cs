@@ -19,6 +19,7 @@ using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Policies;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
@@ -88,20 +89,28 @@ public sealed class ClusterKind
     public override ImmutableArray<ResourceType> WatchedTypes => ClusterRenderer.ObservedTypes;
 
     public override ImmutableArray<string> WorkerAnnotations { get; } =
-    [MetadataKeys.Scaling, MetadataKeys.Security, ManagedQuotas.Annotation];
+    [MetadataKeys.Security, .. MetadataKeys.FormerClusterRecords];
 
     public override ImmutableArray<string> StatusRecords { get; } =
-    [PendingSettings.Field, SettingFiles.RejectedField, UnschedulablePod.Field, OfflineVolume.Field];
+    [
+        PendingSettings.Field,
+        SettingFiles.RejectedField,
+        UnschedulablePod.Field,
+        OfflineVolume.Field,
+        ScalingRecord.Field,
+        ManagedQuotas.Field,
+        HostAddresses.Field,
+        PodLogLevels.PendingField,
+    ];
 
     public override ImmutableArray<OperationType> Operations { get; } =
     [.. ClusterRequest.All, FinalizationOperation.Instance, CaRotationOperation.Instance];
 
-    /// <summary>The annotations that record the scaling progress, request an operation or name a CA.</summary>
+    /// <summary>The annotations that record progress, request an operation or name a CA.</summary>
     public override ImmutableArray<string> AllowedAnnotations { get; } =
     [
-        MetadataKeys.Scaling,
+        .. MetadataKeys.FormerClusterRecords,
         MetadataKeys.Security,
-        ManagedQuotas.Annotation,
         ClusterRequest.Rebalance.Annotation,
         ClusterRequest.Replace.Annotation,
         RotationRequests.Annotation,
@@ -283,7 +292,7 @@ public sealed class ClusterKind
         AssumedCluster.StatusOf((KafkaCluster)assumed.Value, assumed.Uid);
 
     internal override IEnumerable<KubeObject> AssumeAnnotations(Resource resource, ObservedState assumed) =>
-        AssumedCluster.Annotate((KafkaCluster)resource, assumed);
+        AssumedCluster.AdvertiseAddresses((KafkaCluster)resource, assumed);
 
     internal override IEnumerable<string> FindLiveFacts(Change change, Resource? previous) =>
         previous is KafkaCluster before && change.Desired?.Value is KafkaCluster after

@@ -10,11 +10,13 @@ using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Replication;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;
 using GitOpsKafka.Platform.Status;
@@ -475,13 +477,25 @@ public sealed record KafkaClusterStatus
     )]
     public IReadOnlyList<string>? RejectedConfig { get; init; }
 
+    [Description(PodLogLevels.FieldDescription)]
+    public IReadOnlyList<string>? LogLevelsPending { get; init; }
+
     [Description("The pods that cannot be scheduled, and whose volumes the worker has checked.")]
     public IReadOnlyList<UnschedulablePod>? UnschedulablePods { get; init; }
+
+    [Description("The addresses of the Kubernetes nodes that run brokers. Set only if a listener uses node ports.")]
+    public IReadOnlyList<HostAddresses>? HostAddresses { get; init; }
+
+    [Description(ManagedQuotas.FieldDescription)]
+    public IReadOnlyList<ManagedQuota>? Quotas { get; init; }
+
+    [Description("The addition or removal of brokers. Absent once the partitions have been reassigned.")]
+    public ScalingRecord? Scaling { get; init; }
 
     [Description("The change of internalTls or authorization. Absent if none is in progress.")]
     public SecurityStatus? Security { get; init; }
 
-    [Description("The phase of spec.isolateInternalPrincipals. Absent if the internal principals are isolated.")]
+    [Description("The phase of spec.isolateInternalPrincipals. It is Isolated once all nodes use the isolated names.")]
     public IsolationPhase? InternalPrincipals { get; init; }
 
     [Description("The migration from ZooKeeper to KRaft, or its rollback. Absent if neither is in progress.")]

@@ -158,11 +158,6 @@ internal static class AnnotationsPage
             "On a trust Secret, the time at which a CA was last added. On a Secret with node certificates, "
                 + "the time at which the trusted cluster CAs last changed.",
         ],
-        [
-            "gitopskafka.io/internal-principals",
-            "Kafka pod",
-            "How far the node has [isolated](../guides/listeners.md#super-users) the internal principals.",
-        ],
         ["gitopskafka.io/change", "Resource", "The id of the last applied change."],
         [
             "gitopskafka.io/file",
@@ -176,19 +171,9 @@ internal static class AnnotationsPage
         ],
         ["gitopskafka.io/cluster-id", "PVC of a controller", "The ID of a cluster that has migrated from ZooKeeper."],
         [
-            "gitopskafka.io/log-levels",
-            "Kafka or Kafka Connect pod",
-            "Records that the worker manages the log levels of the pod.",
-        ],
-        [
             "gitopskafka.io/migration",
             "ConfigMaps and StatefulSets of Kafka nodes",
             "The state of a migration from ZooKeeper to KRaft.",
-        ],
-        [
-            "gitopskafka.io/quotas",
-            "KafkaCluster, ExternalKafkaCluster",
-            "The entities of `spec.quotas` whose quotas the worker has set, each with a hash of its limits.",
         ],
         ["gitopskafka.io/commit", "Resource", "The SHA of the last applied commit."],
         [
@@ -203,19 +188,7 @@ internal static class AnnotationsPage
                 + " once a worker has started to delete what the resource manages, and `releasing` if the"
                 + " resource is removed with its cluster.",
         ],
-        [
-            "gitopskafka.io/host-addresses",
-            "Kafka pod",
-            "The addresses of the Kubernetes node, if a listener uses node ports.",
-        ],
         ["gitopskafka.io/rack", "Kafka pod", "The rack of the Kubernetes node that runs the pod."],
-        [
-            "gitopskafka.io/scaling",
-            "KafkaCluster",
-            "The lowest desired and the highest actual broker count, such as `3-5`, until partitions have "
-                + "been reassigned after scaling. With pools or retired brokers, it lists IDs instead: "
-                + "`kept=0,2;all=0,1,2`.",
-        ],
         [
             "gitopskafka.io/security",
             "KafkaCluster",
