@@ -9,24 +9,26 @@ namespace GitOpsKafka.Platform.Approvals;
 /// <summary>Finds who has set the annotation that approves or cancels something. Pure.</summary>
 public static class Decisions
 {
-    /// <summary>
-    /// Returns the annotation in which the webhook records the value of a decision, a colon and its user.
-    /// </summary>
-    public static string UserAnnotationOf(string annotation) =>
-        annotation == MetadataKeys.Approve ? MetadataKeys.ApprovedBy : KafkaOperation.CanceledByAnnotation;
-
     /// <summary>Returns the user or, without the webhook, the field managers.</summary>
     /// <returns>Null if no client other than a worker has set the annotation.</returns>
     public static string? FindAuthor(KubeObject live, string annotation)
     {
-        var prefix = $"{live.Annotation(annotation)}:";
-        if (
-            live.Annotation(UserAnnotationOf(annotation)) is { } user
-            && user.StartsWith(prefix, StringComparison.Ordinal)
-        )
-            return $"user {user[prefix.Length..]}";
+        var user =
+            annotation == MetadataKeys.Approve ? FindApprover(live) : live.Json.Text(KafkaOperation.CanceledByField);
+        if (user is not null)
+            return $"user {user}";
 
         var owners = FieldOwners.Of(live, [new FieldDelta($"metadata.annotations[{annotation}]", null, null)]);
         return owners.IsEmpty ? null : string.Join(", ", owners.Select(owner => $"field manager {owner.Manager}"));
+    }
+
+    /// <summary>The record of the webhook counts only for the approval that it names.</summary>
+    private static string? FindApprover(KubeObject live)
+    {
+        var prefix = $"{live.Annotation(MetadataKeys.Approve)}:";
+        var recorded = live.Annotation(MetadataKeys.ApprovedBy);
+        return recorded is not null && recorded.StartsWith(prefix, StringComparison.Ordinal)
+            ? recorded[prefix.Length..]
+            : null;
     }
 }

@@ -56,6 +56,11 @@ public static class CrdWriter
             ["description"] = "The revoked credentials of a user, as JSON. Only the type user-history has it.",
             ["type"] = "string",
         };
+        properties[KafkaOperation.CanceledByField] = new JsonObject
+        {
+            ["description"] = "The user who has canceled the operation. The webhook sets it.",
+            ["type"] = "string",
+        };
         return schema;
     }
 

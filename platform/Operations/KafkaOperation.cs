@@ -17,8 +17,11 @@ public sealed record KafkaOperation
     /// <summary>The annotation with which a person cancels the operation. Its value is <c>true</c>.</summary>
     public const string CancelAnnotation = MetadataKeys.Prefix + "cancel";
 
-    /// <summary>Like <see cref="MetadataKeys.ApprovedBy"/>, for a cancellation.</summary>
-    public const string CanceledByAnnotation = MetadataKeys.Prefix + "canceled-by";
+    /// <summary>
+    /// The field in which the webhook records the user who has canceled the operation. It is beside the spec and the
+    /// status, which only workers write.
+    /// </summary>
+    public const string CanceledByField = "canceledBy";
 
     /// <summary>The label with <see cref="ResourceUid"/>.</summary>
     public const string ResourceUidLabel = MetadataKeys.Prefix + "resource-uid";

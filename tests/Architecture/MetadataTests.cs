@@ -28,7 +28,7 @@ public sealed partial class MetadataTests
         .. Keys("applied-spec change changed-in commit desired-hash file sequence taken-from"),
         "setup.gitopskafka.io/defaults-hash",
         // Only the webhook knows the user, and it can change only the object in the request.
-        .. Keys("approved-by canceled-by"),
+        .. Keys("approved-by"),
         // They must survive a restore of a cluster without its status, because they say what to finish or to remove.
         .. Keys("quotas scaling security"),
         // They change in the same write as the credential, the CA or the owner of a Secret.

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
@@ -10,40 +9,59 @@ namespace GitOpsKafka.Webhook.Admission;
 /// <summary>Records the user who approves or cancels something, which only the webhook knows. Pure.</summary>
 internal static class DecisionRecords
 {
-    private static readonly string[] Annotations = [MetadataKeys.Approve, KafkaOperation.CancelAnnotation];
-
     /// <summary>
     /// Returns the JSON patch operations that name the user. A restore creates objects with their users.
     /// </summary>
-    public static IEnumerable<JsonObject> RecordUser(ReviewRequest request) =>
-        from decision in Annotations
-        where request is { Operation: Operation.Update, SubResource: "" }
-        where !MetadataKeys.IsAutomated(request.FieldManager)
-        let user = UserOf(request, decision)
-        where user is not null
-        let name = Decisions.UserAnnotationOf(decision).Replace("/", "~1", StringComparison.Ordinal)
-        select new JsonObject
-        {
-            ["op"] = "add",
-            ["path"] = $"/metadata/annotations/{name}",
-            ["value"] = user,
-        };
+    public static IEnumerable<JsonObject> RecordUser(ReviewRequest request)
+    {
+        if (
+            request is not { Operation: Operation.Update, SubResource: "" }
+            || MetadataKeys.IsAutomated(request.FieldManager)
+        )
+            yield break;
+        var name = MetadataKeys.ApprovedBy.Replace("/", "~1", StringComparison.Ordinal);
+        if (ApproverOf(request) is { } approver)
+            yield return Add($"/metadata/annotations/{name}", approver);
+        if (CancelerOf(request) is { } canceler)
+            yield return Add($"/{KafkaOperation.CanceledByField}", canceler);
+    }
 
-    /// <summary>Returns the annotations in which the request names another user than its own.</summary>
-    public static IEnumerable<string> FindForgedUsers(ReviewRequest request) =>
-        from decision in Annotations
-        let name = Decisions.UserAnnotationOf(decision)
-        let recorded = AnnotationOf(request.Object, name)
-        where request.Changes("metadata", "annotations", name)
-        where recorded is null ? OperationRecords.IsWrittenBy(request) : recorded != UserOf(request, decision)
-        select name;
+    /// <summary>Returns whether the request attributes an approval to another user than its own.</summary>
+    public static bool ForgesApprover(ReviewRequest request)
+    {
+        if (!request.Changes("metadata", "annotations", MetadataKeys.ApprovedBy))
+            return false;
+        return AnnotationOf(request.Object, MetadataKeys.ApprovedBy) is { } recorded
+            ? recorded != ApproverOf(request)
+            : OperationRecords.IsWrittenBy(request);
+    }
 
-    /// <returns>Null unless this request makes the decision.</returns>
-    private static string? UserOf(ReviewRequest request, string decision) =>
-        AnnotationOf(request.Object, decision) is { } value && value != AnnotationOf(request.OldObject, decision)
-            ? $"{value}:{request.User}"
+    /// <summary>Returns whether the request writes or removes the user of a cancellation that is not its own.</summary>
+    public static bool ForgesCanceler(ReviewRequest request) =>
+        request.Changes(KafkaOperation.CanceledByField)
+        && (CancelerOf(request) is not { } user || user != request.Object.Text(KafkaOperation.CanceledByField));
+
+    /// <returns>The approval, a colon and the user; null unless this request approves.</returns>
+    private static string? ApproverOf(ReviewRequest request) =>
+        NewValueOf(request, MetadataKeys.Approve) is { } value ? $"{value}:{request.User}" : null;
+
+    /// <returns>Null unless this request cancels an operation.</returns>
+    private static string? CancelerOf(ReviewRequest request) =>
+        OperationRecords.IsWrittenBy(request) && NewValueOf(request, KafkaOperation.CancelAnnotation) == "true"
+            ? request.User
             : null;
+
+    private static string? NewValueOf(ReviewRequest request, string annotation) =>
+        request.Changes("metadata", "annotations", annotation) ? AnnotationOf(request.Object, annotation) : null;
 
     private static string? AnnotationOf(JsonElement json, string name) =>
         json.At("metadata", "annotations")?.Text(name);
+
+    private static JsonObject Add(string path, string value) =>
+        new()
+        {
+            ["op"] = "add",
+            ["path"] = path,
+            ["value"] = value,
+        };
 }

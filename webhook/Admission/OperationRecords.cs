@@ -34,7 +34,10 @@ internal static class OperationRecords
         foreach (var name in WorkerLabels.Where(label => request.Changes("metadata", "labels", label)))
             yield return FieldPath.Metadata.Field("labels").Key(name);
 
-        foreach (var name in DecisionRecords.FindForgedUsers(request))
-            yield return FieldPath.Metadata.Field("annotations").Key(name);
+        if (DecisionRecords.ForgesApprover(request))
+            yield return FieldPath.Metadata.Field("annotations").Key(MetadataKeys.ApprovedBy);
+
+        if (DecisionRecords.ForgesCanceler(request))
+            yield return FieldPath.Root.Field(KafkaOperation.CanceledByField);
     }
 }

@@ -32,7 +32,7 @@ internal static class WorkerMetadata
                 .. FindEntries(request, "labels", [MetadataKeys.Source]).Select(name => DenyEntry("labels", name)),
                 .. FindRemovals(request),
                 .. FindEarlierDeadline(request),
-                .. DecisionRecords.FindForgedUsers(request).Select(name => DenyEntry("annotations", name)),
+                .. FindForgedApprover(request),
                 .. FindAnnotations(request, kind).Select(name => DenyEntry("annotations", name)),
                 .. FindManagers(request).Select(detail => Deny(FieldPath.Metadata.Field("managedFields"), detail)),
             ];
@@ -106,6 +106,9 @@ internal static class WorkerMetadata
                 "it records a change in progress; keep the annotation"
             );
     }
+
+    private static IEnumerable<Violation> FindForgedApprover(ReviewRequest request) =>
+        DecisionRecords.ForgesApprover(request) ? [DenyEntry("annotations", MetadataKeys.ApprovedBy)] : [];
 
     /// <summary>Only an approval shortens a deletion delay.</summary>
     private static IEnumerable<Violation> FindEarlierDeadline(ReviewRequest request)

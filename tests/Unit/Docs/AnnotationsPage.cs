@@ -20,7 +20,6 @@ internal static class AnnotationsPage
         ],
         ["gitopskafka.io/cancel", "KafkaOperation", "`true` cancels an operation."],
         ["gitopskafka.io/approved-by", "Resource, KafkaOperation", "The webhook records the approval and its user."],
-        ["gitopskafka.io/canceled-by", "KafkaOperation", "The webhook records the user who cancels the operation."],
         [
             "gitopskafka.io/cascade",
             "A resource that others refer to",

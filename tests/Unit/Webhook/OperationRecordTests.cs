@@ -9,6 +9,7 @@ namespace GitOpsKafka.Tests.Unit.Webhook;
 public sealed class OperationRecordTests
 {
     private const string Approval = """ "gitopskafka.io/approve": "1" """;
+    private const string Cancellation = """ "gitopskafka.io/cancel": "true" """;
 
     [Fact]
     public void Approval_gets_the_authenticated_user()
@@ -21,6 +22,31 @@ public sealed class OperationRecordTests
             """[{"op":"add","path":"/metadata/annotations/gitopskafka.io~1approved-by","value":"1:ada"}]""",
             JsonNode.Parse(response.GetProperty("patch").GetBytesFromBase64())!.ToJsonString()
         );
+    }
+
+    [Fact]
+    public void Cancellation_gets_the_authenticated_user()
+    {
+        var review = Encoding.UTF8.GetBytes(Update(RecordOf(Cancellation)));
+
+        var response = AdmissionReviewer.ReviewForDefaults(new ReadOnlySequence<byte>(review)).ResponseJson();
+
+        Assert.Equal(
+            """[{"op":"add","path":"/canceledBy","value":"ada"}]""",
+            JsonNode.Parse(response.GetProperty("patch").GetBytesFromBase64())!.ToJsonString()
+        );
+    }
+
+    [Theory]
+    [InlineData(Cancellation, "ada", true)]
+    [InlineData(Cancellation, "bob", false)]
+    [InlineData("", "ada", false)]
+    public void User_may_name_only_their_own_cancellation(string annotations, string user, bool isAllowed)
+    {
+        var updated = JsonNode.Parse(RecordOf(annotations))!;
+        updated["canceledBy"] = user;
+
+        Assert.Equal(isAllowed, Reviews.Submit(Update(updated.ToJsonString())).IsAllowed());
     }
 
     [Theory]
