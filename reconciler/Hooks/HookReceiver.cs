@@ -94,7 +94,7 @@ internal sealed class HookReceiver(
         // Only a verified push gets a span, so a sender without the secret cannot fill the collector.
         using var span = Spans.Start("push", ActivityKind.Server);
         if (leadership is { IsStandby: true } && relay is not null)
-            return await RelayAsync(relay, push with { TraceParent = span?.Id }, identity);
+            return await RelayAsync(relay, span?.Id, identity);
         var trackers = sources.All.ToList();
         var targets = PushTargets.Find(trackers, source => source.Current?.Commit, push);
         if (trackers.Count == 0)
@@ -113,12 +113,12 @@ internal sealed class HookReceiver(
         return Results.Text("accepted\n", statusCode: StatusCodes.Status202Accepted);
     }
 
-    private async Task<IResult> RelayAsync(PushRelay toLeader, PushEvent push, Delivery? delivery)
+    private async Task<IResult> RelayAsync(PushRelay toLeader, string? traceParent, Delivery? delivery)
     {
         try
         {
             // The push is passed on even if the sender disconnects. The API client has its own timeout.
-            await toLeader.SendAsync(push, CancellationToken.None);
+            await toLeader.SendAsync(traceParent, CancellationToken.None);
         }
         catch (KubernetesApiException failure)
         {

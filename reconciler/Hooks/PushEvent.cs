@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using GitOpsKafka.Adapters.Git;
 
 namespace GitOpsKafka.Reconciler.Hooks;
@@ -36,13 +35,6 @@ internal sealed record PushEvent(IReadOnlyList<string> Refs, IReadOnlyList<strin
         "resource.repository.remoteUrl",
     ];
 
-    /// <summary>A push without details, which may concern any source.</summary>
-    public static PushEvent Unknown { get; } = new([], [], null);
-
-    /// <summary>The W3C Trace Context of the span in which a standby received the push; null if it has none.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? TraceParent { get; init; }
-
     /// <summary>Reads the payload of any supported Git host. Any other body yields an event without details.</summary>
     public static PushEvent Read(ReadOnlyMemory<byte> body)
     {
@@ -61,7 +53,7 @@ internal sealed record PushEvent(IReadOnlyList<string> Refs, IReadOnlyList<strin
         catch (Exception failure) when (failure is JsonException or InvalidOperationException)
         {
             // The body is not JSON, such as GitHub's form encoding, or a string in it is not valid UTF-8.
-            return Unknown;
+            return new PushEvent([], [], null);
         }
     }
 

@@ -1,9 +1,7 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Leases;
 using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Loop;
@@ -12,9 +10,9 @@ using Microsoft.Extensions.Options;
 namespace GitOpsKafka.Reconciler.Hooks;
 
 /// <summary>
-/// Passes verified pushes from a standby to the leader. The standby writes the push to an annotation of a Lease that
-/// has no other purpose, and the leader watches that Lease. The replicas therefore need no connection to each other.
-/// Thread-safe.
+/// Passes verified pushes from a standby to the leader. The standby requests a reconciliation on a Lease that has no
+/// other purpose, and the leader watches that Lease and polls all sources. The replicas therefore need no connection to
+/// each other. Thread-safe.
 /// </summary>
 internal sealed class PushRelay(
     IKubernetesApi kubernetes,
@@ -25,11 +23,6 @@ internal sealed class PushRelay(
     ILogger<PushRelay> logger
 )
 {
-    private const string Annotation = "hooks.gitopskafka.io/push";
-
-    /// <summary>The maximum length of the annotation. A larger push is relayed without its details.</summary>
-    private const int MaxLength = 8 << 10;
-
     private static readonly TimeSpan RewatchDelay = TimeSpan.FromSeconds(1);
 
     private string? _seenVersion;
@@ -37,17 +30,15 @@ internal sealed class PushRelay(
 
     private ObjectKey Key => election.KeyOf(options.Value.LeaseName + "-pushes");
 
-    /// <summary>Stores a push for the leader. If there is no leader, the next one polls all sources anyway.</summary>
-    /// <exception cref="KubernetesApiException">The push was not stored.</exception>
-    public async Task SendAsync(PushEvent push, CancellationToken cancellationToken)
+    /// <summary>Requests a poll from the leader. If there is none, the next one polls all sources anyway.</summary>
+    /// <param name="traceParent">The W3C Trace Context of the push; null if it has no span.</param>
+    /// <exception cref="KubernetesApiException">The request was not stored.</exception>
+    public async Task SendAsync(string? traceParent, CancellationToken cancellationToken)
     {
-        // The id makes each write a change, even if it repeats the previous push.
-        var id = Guid.NewGuid().ToString();
-        var text = JsonSerializer.Serialize(push with { Id = id });
-        if (text.Length > MaxLength)
-            text = JsonSerializer.Serialize(PushEvent.Unknown with { Id = id, TraceParent = push.TraceParent });
+        // Any new value is a request. The ID of a span is new too, and lets the leader continue its trace.
+        var request = traceParent ?? Guid.NewGuid().ToString();
         var json = Lease.CreateManifest(Key);
-        json["metadata"]!["annotations"] = new JsonObject { [Annotation] = text };
+        json["metadata"]!["annotations"] = new JsonObject { [MetadataKeys.ReconcileRequestedAt] = request };
         var lease = KubeObject.Of(ResourceType.Leases, json);
         try
         {
@@ -91,28 +82,14 @@ internal sealed class PushRelay(
         }
     }
 
-    private static PushEvent ReadPush(KubeObject lease)
-    {
-        try
-        {
-            var push = JsonSerializer.Deserialize<PushEvent>(lease.Annotation(Annotation) ?? "null");
-            return push is { Refs: not null, Repositories: not null } ? push : PushEvent.Unknown;
-        }
-        catch (JsonException)
-        {
-            // The annotation was edited manually. A push without details triggers all sources.
-            return PushEvent.Unknown;
-        }
-    }
-
     private async Task ListAndWatchAsync(CancellationToken cancellationToken)
     {
         var key = Key;
         var list = await kubernetes.ListAsync(key.Type, key.Namespace, Lease.Selector, cancellationToken);
 
-        // Several pushes may have replaced each other while no watch was open.
+        // A request from the time without a watch can be much older, so its trace is not continued.
         if (list.Items.FirstOrDefault(lease => lease.Key == key) is { } current)
-            Trigger(current, PushEvent.Unknown);
+            Trigger(current, traceParent: null);
         var changes = kubernetes.WatchAsync(
             key.Type,
             key.Namespace,
@@ -124,16 +101,16 @@ internal sealed class PushRelay(
         {
             _lastProblem = null;
             if (change.Object is { } lease && lease.Key == key)
-                Trigger(lease, ReadPush(lease));
+                Trigger(lease, lease.Annotation(MetadataKeys.ReconcileRequestedAt));
         }
     }
 
-    private void Trigger(KubeObject lease, PushEvent push)
+    private void Trigger(KubeObject lease, string? traceParent)
     {
         if (lease.ResourceVersion == _seenVersion)
             return;
         _seenVersion = lease.ResourceVersion;
-        foreach (var source in PushTargets.Find(sources.All, source => source.Current?.Commit, push))
-            source.NotifyPush(Spans.ParseContext(push.TraceParent));
+        foreach (var source in sources.All)
+            source.NotifyPush(Spans.ParseContext(traceParent));
     }
 }

@@ -44,8 +44,6 @@ public sealed partial class MetadataTests
         .. Keys("cluster-id former-reclaim-policy grown-offline retained-config"),
         // They change in the same write as a generated object, and keep what the spec no longer has or never had.
         .. Keys("admission-mutations detached-pods migration pool-spec removed-volumes retiring-volumes"),
-        // It passes a push between processes, on a Lease, which has no status.
-        "hooks.gitopskafka.io/push",
     ];
 
     private static readonly string[] OtherKeys =

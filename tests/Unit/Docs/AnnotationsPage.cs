@@ -359,7 +359,7 @@ internal static class AnnotationsPage
         page.AddTable(["Annotation", "Object", "Description"], Records.Select(Row));
         page.Add(
             "`setup.gitopskafka.io/defaults-hash` identifies the input from which a worker created a resource "
-                + "of the installation. `hooks.gitopskafka.io/push` on a Lease passes a push to the leading reconciler."
+                + "of the installation."
         );
         page.Add("## Labels");
         page.AddTable(["Label", "Object", "Description"], Labels.Select(Row));
