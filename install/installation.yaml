@@ -396,6 +396,7 @@ rules:
 - apiGroups:
   - gitopskafka.io
   resources:
+  - gitsources/status
   - kafkaclusters/status
   - externalkafkaclusters/status
   - kafkatopics/status

@@ -69,7 +69,7 @@ internal sealed class AssumedState
 
     private void AddResource(KindDefinition kind, DesiredResource desired, bool usesServer)
     {
-        var manifest = new ResourceDifference(desired, _revision.Commit, null, []).ApplyEffect("").Desired;
+        var manifest = new ResourceDifference(desired, _revision.Commit, null, []).ApplyEffect().Desired;
         var applied = usesServer ? Apply(manifest) : manifest;
         var parent = kind.ParentOf(desired.Value) is { } key ? _revision.Resources.GetValueOrDefault(key) : null;
         var status = kind.AssumeStatus(new AssumedResource(desired.Value, UidOf(applied), parent?.Value));

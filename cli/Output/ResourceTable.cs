@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Audit;
@@ -60,8 +61,8 @@ internal sealed class ResourceTable(ResourceKind kind, bool hasNamespace, bool i
         [
             live.Label(MetadataKeys.Source) ?? "<none>",
             ShortHash(MetadataKeys.LastChangeOf(live)),
-            ShortHash(live.Annotation(MetadataKeys.Change)),
+            ShortHash(AppliedManifest.Of(live)?.ChangeId),
         ];
 
-    private static string ShortHash(string? hash) => EventText.ShortId(hash ?? "<none>");
+    private static string ShortHash(string? hash) => EventText.ShortId(string.IsNullOrEmpty(hash) ? "<none>" : hash);
 }

@@ -11,17 +11,15 @@ namespace GitOpsKafka.Controllers.Migrations;
 
 /// <summary>
 /// Adds the <see cref="Acceptance"/> to each status that a release before 0.2.0 wrote. Such a release recorded the
-/// accepted version only in annotations.
+/// accepted version only in annotations. The same write stores the result of <see cref="OriginAnnotations"/>.
 /// </summary>
 internal sealed class AcceptanceLoop(StatusWriter status) : ControlLoop
 {
     public override LoopSettings Settings { get; } =
-        new("update the status of", [.. ResourceKinds.All.Where(AcceptanceGuard.AppliesTo).Select(kind => kind.Type)])
-        {
-            IsSequential = true,
-        };
+        new("update the status of", [.. ResourceKinds.All.Select(kind => kind.Type)]) { IsSequential = true };
 
-    public override bool Selects(KubeObject live, ObservedState observed) => !live.IsTerminating && IsMissingFrom(live);
+    public override bool Selects(KubeObject live, ObservedState observed) =>
+        !live.IsTerminating && (IsMissingFrom(live) || OriginAnnotations.Convert(live) is not null);
 
     /// <summary>
     /// Returns the record that this migration stores, or null if the resource needs none. Any other write of the status

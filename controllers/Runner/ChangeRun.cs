@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Controllers.Migrations;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -30,6 +31,12 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
 
     /// <summary>Whether the <see cref="AcceptanceGuard"/> has recorded the manifest as applied.</summary>
     public bool IsAccepted { get; set; }
+
+    /// <summary>The response to the last write of the manifest; null if the run has not written it.</summary>
+    public KubeObject? WrittenResource { get; set; }
+
+    /// <summary>What <see cref="ResourceApplier.RecordAsync"/> has last stored; null before that.</summary>
+    public AppliedManifest? StoredRecord { get; set; }
 
     /// <summary>Whether a check has failed. The deletion of the live resource then does not end the checks.</summary>
     public bool WasDenied { get; set; }
@@ -83,6 +90,16 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
         return isWithdrawn ? change : ApprovalGate.Release(change, Request.Approval);
     }
 
+    /// <summary>Returns the record for the status, or null if the resource lacks the desired manifest.</summary>
+    public AppliedManifest? RecordFor(KubeObject live)
+    {
+        var stored = AppliedManifest.StoredIn(live) ?? OriginAnnotations.Convert(live);
+        return AppliedManifest.Next(stored, live, Request, Desired, hasWritten: WrittenResource is not null);
+    }
+
+    /// <summary>Returns whether this change last wrote the resource, in this run or in an earlier one.</summary>
+    public bool IsLastWriterOf(KubeObject? live) => live is not null && RecordFor(live)?.ChangeId == Request.ChangeId;
+
     /// <summary>Returns whether the request carries an approval of the result.</summary>
     public bool IsApproved(string result) => Request.Approval?.Covers(result) == true;
 
@@ -111,10 +128,9 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
     /// <param name="observed">Contains the live resource.</param>
     public virtual StepResult Complete(ObservedState observed)
     {
-        // If this run did nothing, the change id annotation distinguishes a change that an earlier run completed from
-        // one that needed no work.
-        var hasChangeId = observed.Find(Resource.Key)?.Annotation(MetadataKeys.Change) == Request.ChangeId;
-        if (CompletedSteps.Count == 0 && !hasChangeId)
+        // If this run did nothing, the record distinguishes a change that an earlier run completed from one that needed
+        // no work.
+        if (CompletedSteps.Count == 0 && !IsLastWriterOf(observed.Find(Resource.Key)))
             return new StepResult.Done(new Outcome.Unchanged());
         return new StepResult.Done(new Outcome.Applied([.. CompletedSteps], IsResumed: CompletedSteps.Count == 0));
     }

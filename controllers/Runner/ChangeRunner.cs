@@ -3,6 +3,7 @@ using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -80,6 +81,7 @@ internal sealed class ChangeRunner(
             acceptance.AcceptIfApplied(run);
 
         // The change has run, so its outcome must be reported even if the process is stopping.
+        await resources.RecordAsync(run, CancellationToken.None);
         await acceptance.StoreAsync(run, CancellationToken.None);
         return outcome;
     }
@@ -135,15 +137,21 @@ internal sealed class ChangeRunner(
         }
     }
 
-    /// <summary>A move must not revert drift. A dependent controller leaves drift alone, and updates the status.</summary>
     private async Task<StepResult> ApplyAsync(
         IKindController controller,
         ChangeRun run,
         CancellationToken cancellationToken
-    ) =>
-        run.Request.IsOnlyMove && controller is not DependentController
+    )
+    {
+        // The status of an object in a server includes the record. Other changes can take hours, and write no status.
+        if (ResourceKinds.Get(run.Desired.Key.Kind).Category != KindCategory.ServerObject)
+            await resources.RecordAsync(run, cancellationToken);
+
+        // A move must not revert drift. A dependent controller leaves drift alone, and updates the status.
+        return run.Request.IsOnlyMove && controller is not DependentController
             ? await resources.ApplyAsync(run, cancellationToken) ?? run.Complete(run.Resource.ToObservedState())
             : await controller.ApplyAsync(run, cancellationToken);
+    }
 
     /// <summary>Adds the writes of a run that ended early, because no later outcome lists them.</summary>
     private static Outcome WithPartialEffects(Outcome outcome, Run run) =>

@@ -65,7 +65,7 @@ internal sealed class ObjectWriter(
         effect = effect with { Desired = await Preflight.ResolveImageAsync(effect.Desired, cancellationToken) };
         if (effect.TakesOwnership)
             await TakeOverAsync(effect.Desired.Key, cancellationToken);
-        var owner = WriteScope.Current?.Run is ChangeRun run && run.Resource.Key == effect.Desired.Key ? run : null;
+        var owner = WriteScope.RunOf(effect.Desired.Key);
         if (owner is not null && acceptance is not null)
             await acceptance.PrepareWriteAsync(owner, cancellationToken);
         try
@@ -75,6 +75,8 @@ internal sealed class ObjectWriter(
             var response = await kubernetes.ApplyAsync(effect.Desired, options, cancellationToken);
             if (owner is not null)
                 acceptance?.Accept(owner, response);
+            if (owner is not null && effect.Desired.Annotation(MetadataKeys.DesiredHash) is not null)
+                owner.WrittenResource = response;
             return await RecordMutationsAsync(effect, response, cancellationToken);
         }
         catch (KubernetesApiException rejection) when (IsDenial(rejection, effect))

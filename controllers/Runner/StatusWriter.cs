@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Migrations;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds;
@@ -15,7 +16,7 @@ namespace GitOpsKafka.Controllers.Runner;
 /// <summary>Writes the status of a resource if it differs from the live status.</summary>
 /// <param name="podProblems">Explains failing pods in the conditions of every kind. Null omits that.</param>
 /// <param name="conflicts">Names the foreign objects that prevent background work. Null omits that.</param>
-/// <param name="acceptances">Adds the record of the accepted version. Null omits that.</param>
+/// <param name="acceptances">Adds the records of the accepted and the applied manifest. Null omits both.</param>
 internal sealed class StatusWriter(
     IKubernetesApi kubernetes,
     TimeProvider time,
@@ -170,7 +171,7 @@ internal sealed class StatusWriter(
         }
     }
 
-    /// <summary>Writes only the record of the accepted version.</summary>
+    /// <summary>Writes only the records of the accepted and the applied manifest.</summary>
     public Task WriteAcceptanceAsync(KubeObject live, CancellationToken cancellationToken) =>
         KeepAcceptanceAsync(
             live,
@@ -182,7 +183,7 @@ internal sealed class StatusWriter(
     /// <exception cref="KubernetesApiException">The resource was changed or deleted.</exception>
     public Task<KubeObject> WriteAcceptanceOrConflictAsync(KubeObject live, CancellationToken cancellationToken)
     {
-        var json = acceptances!.AddTo(JsonElement.Parse("{}"), live);
+        var json = WithManifestRecords(JsonElement.Parse("{}"), live);
         return ApplyAsync(live, json, MetadataKeys.AcceptanceManager, live.ResourceVersion, cancellationToken);
     }
 
@@ -238,11 +239,26 @@ internal sealed class StatusWriter(
         CancellationToken cancellationToken
     )
     {
-        json = acceptances?.AddTo(json, live) ?? json;
+        json = WithManifestRecords(json, live);
         if (StatusWithoutBlock(live) is { } liveStatus && JsonElement.DeepEquals(liveStatus, json))
             return live;
         var resourceVersion = isConditional ? live.ResourceVersion : null;
         return await ApplyAsync(live, json, MetadataKeys.StatusManager, resourceVersion, cancellationToken);
+    }
+
+    /// <summary>
+    /// A change adds its record to the status that it writes anyway. Any other writer keeps the stored one.
+    /// </summary>
+    private JsonElement WithManifestRecords(JsonElement status, KubeObject live)
+    {
+        if (acceptances is null)
+            return status;
+        if (AcceptanceGuard.AppliesTo(ResourceKinds.Get(live.Key.Type.Kind)))
+            status = acceptances.AddTo(status, live);
+        var applied = WriteScope.RunOf(live.Key)?.RecordFor(live)
+            ?? AppliedManifest.StoredIn(live)
+            ?? OriginAnnotations.Convert(live);
+        return With(status, AppliedManifest.Field, JsonSerializer.SerializeToElement(applied, ResourceJson.Options));
     }
 
     private Task<KubeObject> ApplyAsync(

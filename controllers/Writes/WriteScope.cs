@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 
@@ -34,6 +35,10 @@ internal sealed class WriteScope : IDisposable
 
     /// <summary>Whether the writes belong to a change, whose request and outcome already record them.</summary>
     public bool IsChange => Run is not null;
+
+    /// <summary>Returns the current run if it applies the given resource, and otherwise null.</summary>
+    public static ChangeRun? RunOf(ObjectKey key) =>
+        Current?.Run is ChangeRun run && run.Resource.Key == key ? run : null;
 
     public static WriteScope BeginChange(Run run) => new(resource: null, run);
 

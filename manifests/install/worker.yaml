@@ -14,7 +14,7 @@ rules:
     resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
     verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [gitopskafka.io]
-    resources: [kafkaclusters/status, externalkafkaclusters/status, kafkatopics/status, kafkausers/status, kafkagroups/status, schemaregistries/status, externalschemaregistries/status, schemas/status, kafkaconnects/status, externalkafkaconnects/status, kafkaconnectors/status, restproxies/status, kafkabackups/status, kafkarestores/status, kafkamirrors/status]
+    resources: [gitsources/status, kafkaclusters/status, externalkafkaclusters/status, kafkatopics/status, kafkausers/status, kafkagroups/status, schemaregistries/status, externalschemaregistries/status, schemas/status, kafkaconnects/status, externalkafkaconnects/status, kafkaconnectors/status, restproxies/status, kafkabackups/status, kafkarestores/status, kafkamirrors/status]
     verbs: [patch]
   - apiGroups: [""]
     resources: [configmaps, serviceaccounts, services]

@@ -175,7 +175,7 @@ internal sealed record ResourceDifference(
             Desired,
             Desired.Manifest.Json,
             deltas,
-            [.. MustApply ? [ApplyEffect(id)] : Enumerable.Empty<Effect>(), .. effects],
+            [.. MustApply ? [ApplyEffect()] : Enumerable.Empty<Effect>(), .. effects],
             blocked
         );
     }
@@ -187,15 +187,15 @@ internal sealed record ResourceDifference(
     private bool IsNew => Live is null || (Desired.IsUnmanaged && Live.Annotation(MetadataKeys.DesiredHash) is null);
 
     /// <summary>Returns the effect that applies the resource itself.</summary>
-    public Effect.ApplyObject ApplyEffect(string changeId) =>
+    public Effect.ApplyObject ApplyEffect() =>
         Desired.IsUnmanaged
-            ? UnmanagedResources.ApplyMetadata(Desired, Live!, changeId, Deltas)
-            : new Effect.ApplyObject(WithProvenance(changeId), Live is not null, Deltas) { Live = Live };
+            ? UnmanagedResources.ApplyMetadata(Desired, Live!, Deltas)
+            : new Effect.ApplyObject(WithProvenance(), Live is not null, Deltas) { Live = Live };
 
     /// <summary>
     /// Returns the object to apply: the manifest with the label and annotations that record its origin.
     /// </summary>
-    private KubeObject WithProvenance(string changeId)
+    private KubeObject WithProvenance()
     {
         var json = Autoscaling.KeepReplicas(Desired, Live).ToNode();
         var metadata = json["metadata"]!.AsObject();
@@ -208,7 +208,6 @@ internal sealed record ResourceDifference(
         annotations[MetadataKeys.DesiredHash] = Desired.Hash;
         annotations[MetadataKeys.Commit] = Commit.Sha;
         annotations[MetadataKeys.Sequence] = Commit.Sequence.ToString();
-        annotations[MetadataKeys.Change] = changeId;
         if (ChangedIn is { } sha && sha != Commit.Sha)
             annotations[MetadataKeys.ChangedIn] = sha;
         if (Desired.File is { } file)

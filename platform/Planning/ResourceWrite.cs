@@ -17,19 +17,13 @@ public static class ResourceWrite
         observed.Find(desired.Manifest.Key)?.Annotation(MetadataKeys.DesiredHash) == desired.Hash
         && ResourceDifference.Of(desired, commit, observed) is { IsMoved: true, HasOtherContent: false };
 
-    /// <param name="changeId">The id of the change that is being continued.</param>
     /// <returns>Null if the live resource is up to date or must not be written.</returns>
-    public static Effect.ApplyObject? Plan(
-        DesiredResource desired,
-        Commit commit,
-        ObservedState observed,
-        string changeId
-    )
+    public static Effect.ApplyObject? Plan(DesiredResource desired, Commit commit, ObservedState observed)
     {
         var difference = ResourceDifference.Of(desired, commit, observed);
         var isDeleted = difference.Live is { IsTerminating: true } || (desired.IsUnmanaged && difference.Live is null);
         if (isDeleted || difference.IsOwnedByOtherSource || !difference.MustApply)
             return null;
-        return difference.ApplyEffect(changeId);
+        return difference.ApplyEffect();
     }
 }

@@ -18,7 +18,8 @@ public static class StartedChanges
     {
         if (live is null || live.IsTerminating)
             return false;
-        if (live.Annotation(MetadataKeys.Change) == request.ChangeId)
+        var applied = AppliedManifest.Next(AppliedManifest.StoredIn(live), live, request, desired, hasWritten: false);
+        if (applied?.ChangeId == request.ChangeId)
             return true;
         if (!ReconcileProgress.IsReconciling(live))
             return false;

@@ -115,18 +115,13 @@ public static class UnmanagedResources
     internal static Effect.ApplyObject ApplyMetadata(
         DesiredResource desired,
         KubeObject live,
-        string changeId,
         ImmutableArray<FieldDelta> deltas
     )
     {
         var json = desired.Applied.ToNode();
         var metadata = json["metadata"]!.AsObject();
         metadata["uid"] = live.Uid;
-        var annotations = new JsonObject
-        {
-            [MetadataKeys.DesiredHash] = desired.Hash,
-            [MetadataKeys.Change] = changeId,
-        };
+        var annotations = new JsonObject { [MetadataKeys.DesiredHash] = desired.Hash };
         if (json["spec"]?.ToJsonString() is { Length: <= MaxRecordedSpecLength } spec)
             annotations[MetadataKeys.AppliedSpec] = spec;
         metadata["annotations"] = annotations;

@@ -21,7 +21,9 @@ public static class MetadataKeys
     /// <summary>The field manager of the condition that reports a rejected manifest.</summary>
     public const string RejectionManager = "gitopskafka-rejections";
 
-    /// <summary>The field manager of <c>status.accepted</c> when no other part of the status changes.</summary>
+    /// <summary>
+    /// The field manager of <c>status.accepted</c> and <c>status.lastApplied</c> if only they change.
+    /// </summary>
     public const string AcceptanceManager = "gitopskafka-acceptance";
 
     /// <summary>The field manager of the merge patches of the worker and the webhook.</summary>
@@ -76,12 +78,6 @@ public static class MetadataKeys
     public const string Sequence = Prefix + "sequence";
 
     /// <summary>
-    /// The annotation with the ID of the last applied change. It distinguishes a change that was applied before a crash
-    /// from a change that had nothing to do.
-    /// </summary>
-    public const string Change = Prefix + "change";
-
-    /// <summary>
     /// The annotation with the last applied spec, as JSON, of a resource that is not managed by Git. It shows which
     /// fields a user has changed since then.
     /// </summary>
@@ -99,10 +95,22 @@ public static class MetadataKeys
     public const string DeleteAt = Prefix + "delete-at";
 
     /// <summary>
-    /// The label and annotations that record where an object came from. They are not part of the desired state.
+    /// The label and annotations that record where an object came from. They are not part of the desired state. Stored
+    /// resources can also have those whose values are now in <see cref="Planning.AppliedManifest"/>.
     /// </summary>
     public static ImmutableArray<string> Provenance { get; } =
-    [Source, TakenFrom, DesiredHash, Commit, ChangedIn, File, Sequence, Change, AppliedSpec, DeleteAt];
+    [
+        Source,
+        TakenFrom,
+        DesiredHash,
+        Commit,
+        ChangedIn,
+        File,
+        Sequence,
+        AppliedSpec,
+        DeleteAt,
+        .. new[] { "change" }.Select(name => Prefix + name),
+    ];
 
     /// <summary>
     /// The annotation that requests one rebalance of a live KafkaCluster: <c>all</c>, <c>drain=3</c> or

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
 
 namespace GitOpsKafka.Platform.Resources;
@@ -12,6 +13,9 @@ public abstract record ResourceStatus
 
     [Description(Acceptance.FieldDescription)]
     public string? Accepted { get; init; }
+
+    [Description(AppliedManifest.FieldDescription)]
+    public AppliedManifest? LastApplied { get; init; }
 
     [Description("Current conditions, including the kstatus conditions Ready, Reconciling and Stalled.")]
     public IReadOnlyList<Condition> Conditions { get; init; } = [];

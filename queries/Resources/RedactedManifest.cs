@@ -14,13 +14,7 @@ internal static class RedactedManifest
     /// <summary>The annotations in which GitOpsKafka and kubectl record how a resource was applied.</summary>
     private static readonly string[] OmittedAnnotations =
     [
-        MetadataKeys.AppliedSpec,
-        MetadataKeys.Change,
-        MetadataKeys.ChangedIn,
-        MetadataKeys.Commit,
-        MetadataKeys.DesiredHash,
-        MetadataKeys.File,
-        MetadataKeys.Sequence,
+        .. MetadataKeys.Provenance.Except([MetadataKeys.DeleteAt, MetadataKeys.TakenFrom]),
         "kubectl.kubernetes.io/last-applied-configuration",
     ];
 

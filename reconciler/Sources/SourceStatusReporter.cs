@@ -135,10 +135,13 @@ internal sealed class SourceStatusReporter(
         }
     }
 
-    private GitSourceStatus? StatusIn(KubeObject stored) =>
-        (StoredIn == live.Key ? stored : OwnRepository.ToSource(stored, live.Key.Name))
-            .At("status")
-            ?.Deserialize<GitSourceStatus>(ResourceJson.Options);
+    /// <summary>Omits what workers write, so that it does not count as a change.</summary>
+    private GitSourceStatus? StatusIn(KubeObject stored)
+    {
+        var source = StoredIn == live.Key ? stored : OwnRepository.ToSource(stored, live.Key.Name);
+        var status = source.At("status")?.Deserialize<GitSourceStatus>(ResourceJson.Options);
+        return status is null ? null : status with { LastApplied = null };
+    }
 
     private Task<KubeObject> WriteAsync(KubeObject stored, GitSourceStatus status, CancellationToken cancellationToken)
     {

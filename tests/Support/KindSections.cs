@@ -36,7 +36,7 @@ internal static class KindSections
             ["worker-rules"] =
             [
                 .. RoleRule(ResourceKinds.Group, Plurals(_ => true), Manage),
-                .. RoleRule(ResourceKinds.Group, Plurals(kind => !IsSource(kind), "/status"), "patch"),
+                .. RoleRule(ResourceKinds.Group, Plurals(_ => true, "/status"), "patch"),
                 .. RoleRules(ResourceKinds.GeneratedTypes.Concat(OptionalTypes.All), Manage),
                 // OpenShift requires this permission for a route that names its host.
                 .. RoleRule(ResourceType.Routes.Group, ["routes/custom-host"], "create, update"),

@@ -30,7 +30,9 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
     {
         var live = run.Live;
         var now = time.GetUtcNow();
-        var earlierStart = live is null ? null : ChangeStart.Of(live, run.Observed, run.Request);
+        var earlierStart = live is null
+            ? null
+            : ChangeStart.Of(live, run.Observed, run.Request, run.IsLastWriterOf(live));
         run.ChangeStart = earlierStart ?? now;
         run.Restarts.OfResumedChange = earlierStart is null ? 0 : run.Request.Restarts;
         if (live is null || earlierStart is not { } start || run.Cluster.Canary() is null)

@@ -4,7 +4,6 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using Microsoft.Extensions.Logging;
 
@@ -102,7 +101,7 @@ internal sealed class LeaderElectionStep(
     private static bool IsResumed(ClusterRun run) =>
         run.CompletedSteps.Count == 0
         && run.Request.Operation != ChangeOperation.Create
-        && run.Live?.Annotation(MetadataKeys.Change) == run.Request.ChangeId;
+        && run.IsLastWriterOf(run.Live);
 
     private static TimeSpan Min(TimeSpan left, TimeSpan right) => left < right ? left : right;
 }

@@ -371,6 +371,9 @@ public sealed record KafkaClusterStatus
     [Description(Acceptance.FieldDescription)]
     public string? Accepted { get; init; }
 
+    [Description(AppliedManifest.FieldDescription)]
+    public AppliedManifest? LastApplied { get; init; }
+
     [Description("The kstatus conditions Ready, Reconciling and Stalled, and the results of health checks.")]
     public IReadOnlyList<Condition> Conditions { get; init; } = [];
 

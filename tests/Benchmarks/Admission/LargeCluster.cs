@@ -43,7 +43,6 @@ internal static class LargeCluster
         metadata["labels"] = new JsonObject { [MetadataKeys.Source] = Workload.Commit.SourceLabel };
         metadata["annotations"] = new JsonObject
         {
-            [MetadataKeys.Change] = $"{sequence:x32}",
             [MetadataKeys.Commit] = $"{sequence:x40}",
             [MetadataKeys.DesiredHash] = $"{sequence:x64}",
             [MetadataKeys.Sequence] = $"{sequence}",

@@ -100,7 +100,6 @@ internal sealed class KubernetesWorkload(IKubernetesApi api, PlatformSize size)
         json["metadata"]!["labels"] = new JsonObject { [MetadataKeys.Source] = Workload.Commit.SourceLabel };
         json["metadata"]!["annotations"] = new JsonObject
         {
-            [MetadataKeys.Change] = Workload.Commit.Sha,
             [MetadataKeys.Commit] = Workload.Commit.Sha,
             [MetadataKeys.DesiredHash] = new string('b', 64),
             [MetadataKeys.Sequence] = "1",

@@ -79,7 +79,6 @@ public sealed class ManifestTransitionTests(BareApiServer server, ITestOutputHel
         ResourceWrite.Plan(
             desired,
             Commits.RequestOf(desired).Cause.ActiveCommit,
-            UncachedObserver.ToObservedState(desired.Manifest.Key, live),
-            changeId: desired.Hash
+            UncachedObserver.ToObservedState(desired.Manifest.Key, live)
         );
 }

@@ -37,7 +37,7 @@ internal sealed class UpdateScenario(Kubectl kubectl, IKubernetesApi api)
             async (live, token) =>
             {
                 var desired = DesiredResource.FromManifest(UpdateExample.WithoutStatus(live.Resource));
-                var write = ResourceWrite.Plan(desired, live.Commit, empty, new string('c', 40))!;
+                var write = ResourceWrite.Plan(desired, live.Commit, empty)!;
                 await api.ApplyAsync(write.Desired, worker, token);
                 if (live.Resource.At("status") is not null)
                     await api.ApplyStatusAsync(live.Resource, new ApplyOptions("example"), token);

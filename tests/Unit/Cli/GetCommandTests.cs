@@ -63,7 +63,8 @@ public sealed class GetCommandTests : IDisposable
     [Fact]
     public async Task Get_shows_namespaces_and_origin_on_request()
     {
-        AddObjects(KubernetesFake.Topic("orders.v1", ReadyStatus), KubernetesFake.Topic("clicks", ReadyStatus, "web"));
+        const string Applied = """{"lastApplied":{"source":"platform","changeId":"c1c1c1c1d2"}}""";
+        AddObjects(KubernetesFake.Topic("orders.v1", Applied), KubernetesFake.Topic("clicks", ReadyStatus, "web"));
 
         var result = await _harness.RunAsync("get", "KafkaTopic", "-A", "-o", "wide");
 

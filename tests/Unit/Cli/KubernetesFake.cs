@@ -37,7 +37,7 @@ internal sealed class KubernetesFake : KubernetesApiStub
                 $$"""
                 {"metadata":{"name":"{{name}}","namespace":"{{ns
                     ?? "streaming"}}","generation":2,"creationTimestamp":"2026-02-27T15:00:00Z",
-                   "labels":{"gitopskafka.io/source":"platform"},"annotations":{"gitopskafka.io/commit":"aaaaaaaabbbb","gitopskafka.io/change":"c1c1c1c1d2"},
+                   "labels":{"gitopskafka.io/source":"platform"},"annotations":{"gitopskafka.io/commit":"aaaaaaaabbbb"},
                    "managedFields":[{"manager":"gitopskafka"}]},
                  "spec":{"clusterRef":{"name":"orders"},"partitions":6,"replicationFactor":3},"status":{{status}}}
                 """

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
+using GitOpsKafka.Controllers.Migrations;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
@@ -189,6 +190,25 @@ public sealed class UpgradeTests
         var (before, after) = (Contents(recorded, gainsAddresses), Contents(objects, gainsAddresses));
         Assert.True(before.SequenceEqual(after), string.Join('\n', before.Except(after).Concat(after.Except(before))));
         await platform.WaitAsync(() => Task.FromResult(string.Join('\n', FindLeasesNotRenewed(recorded, platform))));
+        await platform.WaitAsync(() => Task.FromResult(string.Join('\n', FindUnconvertedOrigins(platform))));
+    }
+
+    [Theory]
+    [MemberData(nameof(Release.Names), MemberType = typeof(Release))]
+    public void Origin_annotations_are_converted_to_a_record_of_the_live_manifest(string name)
+    {
+        var resources = new Release(name)
+            .ReadObjects()
+            .Where(live => live.Annotation("gitopskafka.io/change") is not null)
+            .ToList();
+
+        Assert.NotEmpty(resources);
+        Assert.All(resources, live =>
+        {
+            var record = Assert.IsType<AppliedManifest>(OriginAnnotations.Convert(live));
+            Assert.True(record.Describes(live));
+            Assert.Equal(live.Annotation("gitopskafka.io/change"), record.ChangeId);
+        });
     }
 
     [Theory]
@@ -206,6 +226,12 @@ public sealed class UpgradeTests
         var written = SlaHistoryConfigMap.Render(cluster, history, SlaHistoryConfigMap.WriteIdOf(stored)!, stored);
         Assert.Equal((stored.Key, Hash(stored, "data")), (written.Key, Hash(written, "data")));
     }
+
+    private static IEnumerable<ObjectKey> FindUnconvertedOrigins(ReleasePlatform platform) =>
+        from live in platform.Objects
+        where live is { Key.Type.Group: ResourceKinds.Group, IsTerminating: false }
+        where OriginAnnotations.Convert(live) is not null
+        select live.Key;
 
     /// <summary>If a release used other Leases, an old and a new pod would both lead during the upgrade.</summary>
     private static IEnumerable<string> FindLeasesNotRenewed(

@@ -183,7 +183,6 @@ internal static class AnnotationsPage
             "Kafka pod",
             "How far the node has [isolated](../guides/listeners.md#super-users) the internal principals.",
         ],
-        ["gitopskafka.io/change", "Resource", "The id of the last applied change."],
         [
             "gitopskafka.io/file",
             "Resource",
@@ -309,7 +308,7 @@ internal static class AnnotationsPage
     private static readonly string[][] FieldManagers =
     [
         ["gitopskafka", "Resources from Git, generated objects and Leases."],
-        ["gitopskafka-acceptance", "The field `status.accepted`, when no other part of the status changes."],
+        ["gitopskafka-acceptance", "The fields `status.accepted` and `status.lastApplied`, when they alone change."],
         ["gitopskafka-blocks", "The condition `Blocked` and the fields `status.removal` and `status.approval`."],
         ["gitopskafka-cli", "The annotations that a command sets, such as an approval or a suspension."],
         ["gitopskafka-hand-applied", "The metadata that GitOpsKafka adds to resources that are not managed by Git."],

@@ -22,10 +22,16 @@ public static class ChangeStart
     /// Returns when a worker wrote the change to the resource, or null if no worker has. A requested rebalance is not
     /// written, so it begins with its request.
     /// </summary>
-    public static DateTimeOffset? Of(KubeObject live, ObservedState observed, PlatformEvent.ChangeRequested request)
+    /// <param name="isWritten">Whether the change is the one that last wrote the resource.</param>
+    public static DateTimeOffset? Of(
+        KubeObject live,
+        ObservedState observed,
+        PlatformEvent.ChangeRequested request,
+        bool isWritten
+    )
     {
-        if (live.Annotation(MetadataKeys.Change) == request.ChangeId)
-            return WriteTimeOf(live, MetadataKeys.Change);
+        if (isWritten)
+            return WriteTimeOf(live, MetadataKeys.DesiredHash);
         return request.Deltas.Any(delta => delta.Path == ClusterRequest.Rebalance.Path)
             ? OfRebalance(live, observed)
             : null;

@@ -190,7 +190,7 @@ public sealed class FeedbackLoopTests : IAsyncLifetime, IDisposable
             KubeObject.Of(ResourceKinds.Get("KafkaTopic").Type, request.Manifest)
         );
         var observed = new World().Observed;
-        var json = ResourceWrite.Plan(desired, request.Cause.Commit, observed, request.ChangeId)!.Desired.ToNode();
+        var json = ResourceWrite.Plan(desired, request.Cause.Commit, observed)!.Desired.ToNode();
         json["spec"]!["partitions"] = 4;
         return fixture.Api.ApplyAsync(
             KubeObject.Of(desired.Manifest.Key.Type, json),

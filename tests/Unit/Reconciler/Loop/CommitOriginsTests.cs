@@ -67,5 +67,5 @@ public sealed class CommitOriginsTests
     }
 
     private static KubeObject Apply(DesiredResource desired, World world) =>
-        ResourceWrite.Plan(desired, World.Commit, world.Observed, "c1")!.Desired;
+        ResourceWrite.Plan(desired, World.Commit, world.Observed)!.Desired;
 }

@@ -1,0 +1,25 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Migrations;
+
+/// <summary>
+/// Converts the annotations in which the releases up to 0.2.0 recorded the origin of a manifest. They stay on the
+/// resource until its next apply. Pure.
+/// </summary>
+internal static class OriginAnnotations
+{
+    /// <summary>
+    /// Returns the record that <see cref="AcceptanceLoop"/> stores, or null if the resource needs none. Any other write
+    /// of the status can come first, so it must include that record too.
+    /// </summary>
+    public static AppliedManifest? Convert(KubeObject live)
+    {
+        if (live.Status.Field(AppliedManifest.Field) is not null || Read(live, "change") is not { } changeId)
+            return null;
+        return AppliedManifest.For(live) with { ChangeId = changeId };
+    }
+
+    private static string? Read(KubeObject live, string name) => live.Annotation(MetadataKeys.Prefix + name);
+}
