@@ -60,7 +60,7 @@ internal sealed class ResourceTable(ResourceKind kind, bool hasNamespace, bool i
     private static StyledText[] OriginCells(KubeObject live) =>
         [
             live.Label(MetadataKeys.Source) ?? "<none>",
-            ShortHash(MetadataKeys.LastChangeOf(live)),
+            ShortHash(AppliedManifest.ShownCommitOf(live)),
             ShortHash(AppliedManifest.Of(live)?.ChangeId),
         ];
 

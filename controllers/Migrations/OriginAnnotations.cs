@@ -18,7 +18,12 @@ internal static class OriginAnnotations
     {
         if (live.Status.Field(AppliedManifest.Field) is not null || Read(live, "change") is not { } changeId)
             return null;
-        return AppliedManifest.For(live) with { ChangeId = changeId };
+        return AppliedManifest.For(live) with
+        {
+            ChangeId = changeId,
+            // The annotation was omitted if it had the last applied commit.
+            ChangedIn = Read(live, "changed-in") ?? live.Annotation(MetadataKeys.Commit) ?? "",
+        };
     }
 
     private static string? Read(KubeObject live, string name) => live.Annotation(MetadataKeys.Prefix + name);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
@@ -160,6 +161,10 @@ internal sealed class ResourceRecords(
                     || live.Uid != resource.Uid
                 )
                     return [];
+
+                // A short operation ends before the status that records the commit of its request.
+                if (WriteScope.RunOf(live.Key)?.RecordFor(live) is { } applied)
+                    observed = observed.WithView(ResourceKinds.ResourceOf(live.Key), applied);
                 foreach (var update in ResourceOperations.PlanUpdates(live, Observe(), type))
                 {
                     uncertain.Add(update.Record.Key);

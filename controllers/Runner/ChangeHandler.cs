@@ -148,7 +148,6 @@ internal sealed class ChangeHandler(
             IsUnmanaged = request.Cause.IsHandApplied,
             IsReleased = request.Cause.IsLetGo,
             File = request.File,
-            ChangedIn = request.Cause.LastChangeSha ?? request.Cause.Commit.Sha,
         };
         return Autoscaling.AdoptLiveReplicas(desired, live);
     }

@@ -85,7 +85,10 @@ public class OperationType(string name)
 
     /// <summary>Returns the commit that has requested an operation of a manifest, or null if it is unknown.</summary>
     internal virtual string? FindCommit(DueOperation operation, KubeObject live, ObservedState observed) =>
-        live.Annotation(MetadataKeys.ChangedIn) ?? live.Annotation(MetadataKeys.Commit);
+        observed.ViewsOf<AppliedManifest>().GetValueOrDefault(ResourceKinds.ResourceOf(live.Key))
+            is { ChangedIn.Length: > 0 } unstored
+            ? unstored.ChangedIn
+            : AppliedManifest.LastChangeOf(live);
 
     /// <summary>Returns the path of an annotation for <see cref="DueOperation.RequestPath"/>; null if Git has it.</summary>
     private protected static string? FindManualAnnotation(KubeObject live, string name) =>

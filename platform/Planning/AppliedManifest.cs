@@ -27,12 +27,21 @@ public sealed record AppliedManifest
     [Description("The ID of the change that last wrote the resource.")]
     public string ChangeId { get; init; } = "";
 
+    [Description("The commit that last changed the manifest. It can be older than status.commit.")]
+    public string ChangedIn { get; init; } = "";
+
     /// <summary>Returns the record of the manifest that a resource has, or null if its status lacks it.</summary>
     public static AppliedManifest? Of(KubeObject live) =>
         StoredIn(live) is { } stored && stored.Describes(live) ? stored : null;
 
     /// <summary>Returns the record in a status, which may be that of an earlier manifest.</summary>
     public static AppliedManifest? StoredIn(KubeObject live) => live.Status.Read<AppliedManifest>(Field);
+
+    /// <summary>Returns the SHA of the commit that last changed a live resource, or null if it is unknown.</summary>
+    public static string? LastChangeOf(KubeObject live) => Of(live)?.ChangedIn is { Length: > 0 } sha ? sha : null;
+
+    /// <summary>Returns the commit to show for a resource: its last change, or else its last applied commit.</summary>
+    public static string? ShownCommitOf(KubeObject live) => LastChangeOf(live) ?? live.Annotation(MetadataKeys.Commit);
 
     /// <summary>Returns a record that only names the manifest of a resource.</summary>
     public static AppliedManifest For(KubeObject live) =>
@@ -65,7 +74,12 @@ public sealed record AppliedManifest
         if (stored is not null && !wasInterrupted)
             next = stored;
         if (hasWritten || wasInterrupted)
-            next = next with { ChangeId = request.ChangeId };
+        {
+            // Reverting drift applies the same manifest again, so it keeps the commit that changed it.
+            var changedIn = cause.IsCausedByCommit ? cause.Commit.Sha : cause.LastChangeSha ?? next.ChangedIn;
+            next = next with { ChangeId = request.ChangeId, ChangedIn = changedIn };
+        }
+
         return next;
     }
 

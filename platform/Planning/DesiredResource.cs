@@ -33,9 +33,6 @@ public sealed record DesiredResource(Resource Value, KubeObject Manifest, string
     /// <summary>The number that an autoscaler or kubectl set; null if there is none, or if it is the default.</summary>
     public int? ExternalReplicas { get; init; }
 
-    /// <summary>The SHA of the commit that last changed the manifest; null if it is the active commit.</summary>
-    public string? ChangedIn { get; init; }
-
     /// <summary>The file that the request for a worker names; null if it names none.</summary>
     public string? File { get; init; }
 

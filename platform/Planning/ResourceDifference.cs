@@ -208,20 +208,12 @@ internal sealed record ResourceDifference(
         annotations[MetadataKeys.DesiredHash] = Desired.Hash;
         annotations[MetadataKeys.Commit] = Commit.Sha;
         annotations[MetadataKeys.Sequence] = Commit.Sequence.ToString();
-        if (ChangedIn is { } sha && sha != Commit.Sha)
-            annotations[MetadataKeys.ChangedIn] = sha;
         if (Desired.File is { } file)
             annotations[MetadataKeys.File] = new ManifestOrigin(Commit.Repository, Commit.Branch, file).ToString();
         if (TakenFrom is { } previousOwner)
             annotations[MetadataKeys.TakenFrom] = previousOwner;
         return KubeObject.Of(Desired.Applied.Key.Type, json);
     }
-
-    /// <summary>Reverting drift applies the same manifest again, so it keeps the commit that changed it.</summary>
-    private string? ChangedIn =>
-        Live is not null && IsManifestApplied && Live.Label(MetadataKeys.Source) == Commit.SourceLabel
-            ? MetadataKeys.LastChangeOf(Live)
-            : Desired.ChangedIn;
 
     private string? TakenFrom =>
         Live?.Label(MetadataKeys.Source) is not { } sourceLabel ? null

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Platform.Resources;
 
@@ -62,12 +61,6 @@ public static class MetadataKeys
     /// <summary>The annotation with the SHA of the last applied commit.</summary>
     public const string Commit = Prefix + "commit";
 
-    /// <summary>
-    /// The annotation with the SHA of the commit that last changed the manifest. It is absent if that is the commit in
-    /// <see cref="Commit"/>.
-    /// </summary>
-    public const string ChangedIn = Prefix + "changed-in";
-
     /// <summary>The annotation with the repository, the branch and the file of the last applied manifest.</summary>
     public const string File = Prefix + "file";
 
@@ -104,12 +97,11 @@ public static class MetadataKeys
         TakenFrom,
         DesiredHash,
         Commit,
-        ChangedIn,
         File,
         Sequence,
         AppliedSpec,
         DeleteAt,
-        .. new[] { "change" }.Select(name => Prefix + name),
+        .. new[] { "change", "changed-in" }.Select(name => Prefix + name),
     ];
 
     /// <summary>
@@ -212,9 +204,6 @@ public static class MetadataKeys
         manager is not (null or SetupManager or InstallManager)
         && (manager == FieldManager || manager.StartsWith($"{FieldManager}-", StringComparison.Ordinal))
         && !manager.StartsWith(CliManager, StringComparison.Ordinal);
-
-    /// <summary>Returns the SHA of the commit that last changed a live resource; null if no commit has.</summary>
-    public static string? LastChangeOf(KubeObject live) => live.Annotation(ChangedIn) ?? live.Annotation(Commit);
 
     /// <summary>
     /// Returns the value of the <see cref="Source"/> label for a source: its name, such as <c>platform</c>, in the

@@ -59,7 +59,7 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
         var state = ResourceState.Of(live).Name;
         if (state == "ready" && findings.Exists(ProcessFindings.IsAboutProcess))
             state = "unknown";
-        var commit = isSource ? live.Status.Commit : MetadataKeys.LastChangeOf(live);
+        var commit = isSource ? live.Status.Commit : AppliedManifest.ShownCommitOf(live);
         return new ResourceDiagnosis(key, state, source, commit, [.. findings])
         {
             Sla = live.Status.Read<SlaStatus>("sla"),

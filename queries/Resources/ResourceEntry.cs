@@ -1,5 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Queries.Resources;
@@ -36,5 +37,5 @@ public sealed class ResourceEntry
     public DateTimeOffset? CreatedAt { get; }
 
     /// <summary>The last applied commit. For a source, the active commit.</summary>
-    public string? Commit => MetadataKeys.LastChangeOf(Live) ?? Live.Status.Commit;
+    public string? Commit => AppliedManifest.ShownCommitOf(Live) ?? Live.Status.Commit;
 }

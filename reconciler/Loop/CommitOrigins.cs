@@ -62,10 +62,9 @@ internal sealed class CommitOrigins
             return input;
         if (own is not null)
             return own;
-        if (isApplied && MetadataKeys.LastChangeOf(live!) is { } sha)
+        if (isApplied)
         {
-            // A resource that was created again after drift records the active commit if its own was unknown.
-            if (IsKnownToBeUnrelated(sha, change))
+            if (AppliedManifest.LastChangeOf(live!) is not { } sha)
                 return FindLastEdit(change.Desired!, first.History);
             var recorded = first.History.Where(past => past.Commit.Sha == sha);
             return FindLastEdit(change.Desired!, recorded) ?? first.Commit.WithOnlySha(sha);
@@ -100,14 +99,6 @@ internal sealed class CommitOrigins
             .Where(past => FindLastEdit(desired, [past]) is not null)
             .Skip(1)
             .Any();
-
-    /// <summary>
-    /// Returns whether this process has read the commit, and has seen no change of a resource that the change refers
-    /// to. The caller has ruled out a change of the resource itself.
-    /// </summary>
-    private bool IsKnownToBeUnrelated(string sha, Change change) =>
-        NewerThan(_first!.Commit.Sha, _active!).Any(past => past.Commit.Sha == sha)
-        && !ReferencesOf(change).Any(target => _changed.GetValueOrDefault(target)?.Sha == sha);
 
     /// <summary>The resources of one commit share an instance, because there can be thousands of them.</summary>
     private void Record(ResourceKey key, Commit? edit, Revision revision)

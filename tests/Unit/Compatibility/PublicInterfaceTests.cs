@@ -19,6 +19,7 @@ public sealed class PublicInterfaceTests
         "metadata gitopskafka.io/applied-guards",
         "metadata gitopskafka.io/canceled-by",
         "metadata gitopskafka.io/change",
+        "metadata gitopskafka.io/changed-in",
         "metadata gitopskafka.io/default-acks",
         "metadata gitopskafka.io/delete",
         "metadata gitopskafka.io/finalize",

@@ -208,6 +208,10 @@ public sealed class UpgradeTests
             var record = Assert.IsType<AppliedManifest>(OriginAnnotations.Convert(live));
             Assert.True(record.Describes(live));
             Assert.Equal(live.Annotation("gitopskafka.io/change"), record.ChangeId);
+            Assert.Equal(
+                live.Annotation("gitopskafka.io/changed-in") ?? live.Annotation(MetadataKeys.Commit) ?? "",
+                record.ChangedIn
+            );
         });
     }
 

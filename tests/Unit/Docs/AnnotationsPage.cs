@@ -188,11 +188,6 @@ internal static class AnnotationsPage
             "Resource",
             "The repository, branch and file of the last applied manifest, separated by spaces.",
         ],
-        [
-            "gitopskafka.io/changed-in",
-            "Resource",
-            "The commit that last changed the manifest, if it is not the last applied commit.",
-        ],
         ["gitopskafka.io/cluster-id", "PVC of a controller", "The ID of a cluster that has migrated from ZooKeeper."],
         [
             "gitopskafka.io/log-levels",

@@ -39,7 +39,8 @@ public sealed class AppliedManifestTests
 
                 await worker.ApplyAsync(ChangeRequests.Of(Grown, "second"), Grown);
 
-                Assert.Equal("second", (await ReadAsync(Grown))?.ChangeId);
+                var record = await ReadAsync(Grown);
+                Assert.Equal(("second", World.Commit.Sha), (record?.ChangeId, record?.ChangedIn));
             }
         );
 
@@ -52,7 +53,8 @@ public sealed class AppliedManifestTests
 
                 await worker.ApplyAsync(ChangeRequests.Of(Grown, "after-the-restore"), Grown);
 
-                Assert.Equal("", (await ReadAsync(Grown))?.ChangeId);
+                var record = await ReadAsync(Grown);
+                Assert.Equal(("", ""), (record?.ChangeId, record?.ChangedIn));
             }
         );
 

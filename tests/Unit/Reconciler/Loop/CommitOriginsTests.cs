@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
@@ -36,7 +38,7 @@ public sealed class CommitOriginsTests
         var desired = World.Topic();
         var world = new World().HasInGit(desired);
         var change = world.PlanOf(desired);
-        var live = Apply(desired with { ChangedIn = Older.Sha }, world);
+        var live = Apply(desired, world, changedIn: Older.Sha);
 
         _origins.Update(world.Revision, world.Observed);
         var origin = _origins.Find(change, live);
@@ -44,6 +46,23 @@ public sealed class CommitOriginsTests
         var cause = CauseData.Of(new Cause.FromCommit(World.Commit) { ChangedIn = origin });
         Assert.Equal((Older.Sha, "", ""), (cause.Commit.Sha, cause.Commit.Author, cause.Commit.Message));
         Assert.Equal((World.Commit.Sha, World.Commit.Sequence), (cause.ActiveCommit.Sha, cause.ActiveCommit.Sequence));
+    }
+
+    [Theory]
+    [InlineData("shop/orders.yaml", true)]
+    [InlineData("shop/payments.yaml", false)]
+    public void Manifest_whose_record_was_lost_belongs_to_its_last_edit_or_to_no_commit(string edited, bool isKnown)
+    {
+        var desired = World.Topic() with { Location = "shop/orders.yaml:1" };
+        var world = new World().HasInGit(desired);
+        ImmutableArray<PastCommit> history = [new(World.Commit, ["bank"]), new(Older, ["shop/", edited])];
+
+        _origins.Update(world.Revision with { History = history }, world.Observed);
+
+        Assert.Equal(
+            isKnown ? Older : null,
+            _origins.Find(world.PlanOf(desired), Apply(desired, world, changedIn: ""))
+        );
     }
 
     [Theory]
@@ -66,6 +85,12 @@ public sealed class CommitOriginsTests
         Assert.Equal(manage, _origins.Find(managing.Change(), managing.Observed.Find(topic.Manifest.Key)));
     }
 
-    private static KubeObject Apply(DesiredResource desired, World world) =>
-        ResourceWrite.Plan(desired, World.Commit, world.Observed)!.Desired;
+    private static KubeObject Apply(DesiredResource desired, World world, string changedIn)
+    {
+        var applied = ResourceWrite.Plan(desired, World.Commit, world.Observed)!.Desired;
+        var record = AppliedManifest.For(applied) with { ChangedIn = changedIn };
+        var json = applied.ToNode();
+        json["status"] = JsonSerializer.SerializeToNode(new { LastApplied = record }, ResourceJson.Options);
+        return KubeObject.Of(applied.Key.Type, json);
+    }
 }

@@ -146,8 +146,8 @@ internal sealed partial class VolatileValues
     /// <summary>Matches what depends on the number of commits and restarts, and may also be absent.</summary>
     [GeneratedRegex(
         """
-            ^(\w+\ metadata\.annotations\.gitopskafka\.io/(commit|changed-in|sequence|acknowledged)
-            |\w+\ status\.lastApplied\.(changeId)
+            ^(\w+\ metadata\.annotations\.gitopskafka\.io/(commit|sequence|acknowledged)
+            |\w+\ status\.lastApplied\.(changeId|changedIn)
             |ConfigMap\ metadata\.annotations\.gitopskafka\.io/reconcile-requested-at
             |KafkaBackup\ status\.lastRecoverablePoint\.(checkpoint|commit|hash)
             |Secret\ data\.revision-\w+
