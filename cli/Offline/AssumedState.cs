@@ -76,6 +76,10 @@ internal sealed class AssumedState
         var json = JsonSerializer.SerializeToNode(status, ResourceJson.Options)?.AsObject() ?? [];
         json["observedGeneration"] = 1;
         json["commit"] = _revision.Commit.Sha;
+        json[AppliedManifest.Field] = JsonSerializer.SerializeToNode(
+            AppliedManifest.For(applied),
+            ResourceJson.Options
+        );
         // A Ready external server would be evidence that it matches the manifests, which Git cannot show.
         if (desired.Value is not IExternalServer)
             json["conditions"] = ReadyConditions();

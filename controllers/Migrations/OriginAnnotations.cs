@@ -18,12 +18,19 @@ internal static class OriginAnnotations
     {
         if (live.Status.Field(AppliedManifest.Field) is not null || Read(live, "change") is not { } changeId)
             return null;
-        return AppliedManifest.For(live) with
+        var commit = live.Annotation(MetadataKeys.Commit) ?? "";
+
+        // The annotation changed-in was omitted if it had the last applied commit.
+        var record = AppliedManifest.For(live) with
         {
             ChangeId = changeId,
-            // The annotation was omitted if it had the last applied commit.
-            ChangedIn = Read(live, "changed-in") ?? live.Annotation(MetadataKeys.Commit) ?? "",
+            ChangedIn = Read(live, "changed-in") ?? commit,
         };
+
+        // Only the path can contain spaces.
+        if (Read(live, "file")?.Split(' ', 3) is not [var repository, var branch, var path])
+            return record;
+        return record with { Repository = repository, Branch = branch, File = path, FileCommit = commit };
     }
 
     private static string? Read(KubeObject live, string name) => live.Annotation(MetadataKeys.Prefix + name);

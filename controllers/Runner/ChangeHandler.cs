@@ -147,7 +147,6 @@ internal sealed class ChangeHandler(
         {
             IsUnmanaged = request.Cause.IsHandApplied,
             IsReleased = request.Cause.IsLetGo,
-            File = request.File,
         };
         return Autoscaling.AdoptLiveReplicas(desired, live);
     }

@@ -114,15 +114,8 @@ internal sealed class ResourceApplier(
 
     private async Task WriteAsync(ChangeRun run, Effect.ApplyObject effect, CancellationToken cancellationToken)
     {
-        var isOnlyMoved = ResourceWrite.IsOnlyMoved(
-            run.Desired,
-            run.Request.Cause.ActiveCommit,
-            run.Resource.ToObservedState()
-        );
         run.Resource.Confirm(await writer.ApplyAsync(effect, cancellationToken));
-        // A move must not count as progress, because the change would then revert drift that is only reported.
-        if (!isOnlyMoved)
-            run.Record(effect);
+        run.Record(effect);
     }
 
     private static Outcome.Superseded? FindSuperseded(ChangeRun run, ObservedState observed) =>

@@ -30,6 +30,18 @@ public sealed record AppliedManifest
     [Description("The commit that last changed the manifest. It can be older than status.commit.")]
     public string ChangedIn { get; init; } = "";
 
+    [Description("The URL of the repository, if it is on a Git host.")]
+    public string Repository { get; init; } = "";
+
+    [Description("The branch or tag of the repository.")]
+    public string Branch { get; init; } = "";
+
+    [Description("The path of the manifest in the repository. For a rendered resource, its kustomization or chart.")]
+    public string File { get; init; } = "";
+
+    [Description("A commit that has the manifest in that file.")]
+    public string FileCommit { get; init; } = "";
+
     /// <summary>Returns the record of the manifest that a resource has, or null if its status lacks it.</summary>
     public static AppliedManifest? Of(KubeObject live) =>
         StoredIn(live) is { } stored && stored.Describes(live) ? stored : null;
@@ -80,6 +92,15 @@ public sealed record AppliedManifest
             next = next with { ChangeId = request.ChangeId, ChangedIn = changedIn };
         }
 
+        var commit = cause.ActiveCommit;
+        if (request.File is { } file && (hasWritten || file != next.File))
+            next = next with
+            {
+                Repository = commit.Repository,
+                Branch = commit.Branch,
+                File = file,
+                FileCommit = commit.Sha,
+            };
         return next;
     }
 

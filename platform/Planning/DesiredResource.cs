@@ -33,9 +33,6 @@ public sealed record DesiredResource(Resource Value, KubeObject Manifest, string
     /// <summary>The number that an autoscaler or kubectl set; null if there is none, or if it is the default.</summary>
     public int? ExternalReplicas { get; init; }
 
-    /// <summary>The file that the request for a worker names; null if it names none.</summary>
-    public string? File { get; init; }
-
     /// <summary>
     /// The manifest with the fields that GitOpsKafka adds. The live resource is compared with this object.
     /// </summary>

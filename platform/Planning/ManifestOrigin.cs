@@ -12,11 +12,15 @@ public sealed partial record ManifestOrigin(string Repository, string Branch, st
     /// <summary>The folder of the file, with a trailing slash. Empty for the root.</summary>
     public string Folder => Path[..(Path.LastIndexOf('/') + 1)];
 
+    /// <summary>A commit that has the manifest in this file; null if none is known.</summary>
+    public string? Sha { get; init; }
+
+    /// <summary>Returns the last recorded file, which may be that of the previous manifest.</summary>
     /// <returns>Null if the resource does not record its file.</returns>
     public static ManifestOrigin? Of(KubeObject live) =>
-        live.Label(MetadataKeys.Source) is not null
-        && live.Annotation(MetadataKeys.File)?.Split(' ', 3) is [var repository, var branch, var path]
-            ? new ManifestOrigin(repository, branch, path)
+        AppliedManifest.StoredIn(live) is { File.Length: > 0 } applied
+        && applied.Source == live.Label(MetadataKeys.Source)
+            ? new ManifestOrigin(applied.Repository, applied.Branch, applied.File) { Sha = applied.FileCommit }
             : null;
 
     /// <summary>
@@ -27,16 +31,15 @@ public sealed partial record ManifestOrigin(string Repository, string Branch, st
             ? desired.Location[..colon]
             : null;
 
-    /// <summary>Returns whether the resource records another file. Earlier releases recorded none.</summary>
-    internal static bool IsOutdated(KubeObject live, string file) => Of(live) is { } origin && origin.Path != file;
-
-    /// <summary>Returns whether the manifest has moved since it was applied. The first test allocates nothing.</summary>
+    /// <summary>
+    /// Returns whether the manifest has moved since it was recorded. The first test allocates nothing.
+    /// </summary>
     internal static bool HasMoved(DesiredResource desired, Commit commit, KubeObject live) =>
-        live.Annotation(MetadataKeys.File).AsSpan() is { IsEmpty: false } recorded
+        live.Status.Field(AppliedManifest.Field)?.At("file") is { } recorded
         && desired.Location.LastIndexOf(':') is > 0 and var colon
-        && !(recorded.EndsWith(desired.Location.AsSpan(0, colon)) && recorded[..^colon].EndsWith(' '))
-        && FileOf(desired, commit) is { } file
-        && IsOutdated(live, file);
+        && !recorded.ValueEquals(desired.Location.AsSpan(0, colon))
+        && FileOf(desired, commit) is not null
+        && AppliedManifest.Of(live) is { File.Length: > 0 };
 
     /// <summary>
     /// Returns the page of the file at a commit. GitLab and Gitea redirect the path that GitHub uses.
@@ -71,9 +74,6 @@ public sealed partial record ManifestOrigin(string Repository, string Branch, st
             ? $"{url}?{nameParameter}={Uri.EscapeDataString(name)}&{contentParameter}={Uri.EscapeDataString(content)}"
             : null;
     }
-
-    /// <summary>Returns the value of <see cref="MetadataKeys.File"/>. Only the path can contain spaces.</summary>
-    public override string ToString() => $"{Repository} {Branch} {Path}";
 
     /// <summary>An SSH or Git URL has another port than the web interface, which is assumed to use HTTPS.</summary>
     private static string? WebUrlOf(string repository)

@@ -26,11 +26,16 @@ public sealed record RemovalEvidence(
 
     internal bool ShowsRemovalOf(KubeObject live)
     {
+        // A restore without the status loses the file, which may be in this entry.
+        var applied = live.Annotation(MetadataKeys.Commit);
+        if (applied is not null && AppliedManifest.StoredIn(live) is null)
+            return false;
+
         // Earlier releases recorded no file, and the record of a move can be late, so another path proves nothing.
         var origin = ManifestOrigin.Of(live);
         if (origin is not null && $"{origin.Path}/".StartsWith($"{Path}/", StringComparison.Ordinal))
             return false;
-        if (live.Annotation(MetadataKeys.Commit) is { } applied && Commits.Contains(applied))
+        if (Commits.Contains(applied ?? "") || Commits.Contains(origin?.Sha ?? ""))
             return true;
         var keepsBlock =
             DependsOnAge

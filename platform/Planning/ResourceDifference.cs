@@ -52,12 +52,7 @@ internal sealed record ResourceDifference(
             ? ObservedDeletion is { } deletion && deletion.SourceLabel == Commit.SourceLabel && deletion.Had(Desired)
             : Live.Annotation(MetadataKeys.DesiredHash) == Desired.Hash;
 
-    /// <summary>Whether a worker's request names another file than the live resource records.</summary>
-    public bool IsMoved => Desired.File is { } file && Live is not null && ManifestOrigin.IsOutdated(Live, file);
-
-    public bool MustApply => IsMoved || HasOtherContent;
-
-    public bool HasOtherContent =>
+    public bool MustApply =>
         Live is null
         || !IsManifestApplied
         || (
@@ -208,8 +203,6 @@ internal sealed record ResourceDifference(
         annotations[MetadataKeys.DesiredHash] = Desired.Hash;
         annotations[MetadataKeys.Commit] = Commit.Sha;
         annotations[MetadataKeys.Sequence] = Commit.Sequence.ToString();
-        if (Desired.File is { } file)
-            annotations[MetadataKeys.File] = new ManifestOrigin(Commit.Repository, Commit.Branch, file).ToString();
         if (TakenFrom is { } previousOwner)
             annotations[MetadataKeys.TakenFrom] = previousOwner;
         return KubeObject.Of(Desired.Applied.Key.Type, json);

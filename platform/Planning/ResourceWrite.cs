@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>
@@ -10,12 +8,7 @@ public static class ResourceWrite
 {
     /// <summary>Returns whether the live resource has a manifest, without any drift.</summary>
     public static bool IsApplied(DesiredResource desired, Commit commit, ObservedState observed) =>
-        !ResourceDifference.Of(desired, commit, observed).HasOtherContent;
-
-    /// <summary>Returns whether a write would only record the new file of the manifest.</summary>
-    public static bool IsOnlyMoved(DesiredResource desired, Commit commit, ObservedState observed) =>
-        observed.Find(desired.Manifest.Key)?.Annotation(MetadataKeys.DesiredHash) == desired.Hash
-        && ResourceDifference.Of(desired, commit, observed) is { IsMoved: true, HasOtherContent: false };
+        !ResourceDifference.Of(desired, commit, observed).MustApply;
 
     /// <returns>Null if the live resource is up to date or must not be written.</returns>
     public static Effect.ApplyObject? Plan(DesiredResource desired, Commit commit, ObservedState observed)

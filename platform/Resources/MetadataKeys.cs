@@ -61,9 +61,6 @@ public static class MetadataKeys
     /// <summary>The annotation with the SHA of the last applied commit.</summary>
     public const string Commit = Prefix + "commit";
 
-    /// <summary>The annotation with the repository, the branch and the file of the last applied manifest.</summary>
-    public const string File = Prefix + "file";
-
     /// <summary>
     /// The annotation with the sequence number of the last applied commit. A worker drops events that are strictly
     /// older.
@@ -97,11 +94,10 @@ public static class MetadataKeys
         TakenFrom,
         DesiredHash,
         Commit,
-        File,
         Sequence,
         AppliedSpec,
         DeleteAt,
-        .. new[] { "change", "changed-in" }.Select(name => Prefix + name),
+        .. new[] { "change", "changed-in", "file" }.Select(name => Prefix + name),
     ];
 
     /// <summary>

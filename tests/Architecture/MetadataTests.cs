@@ -25,7 +25,7 @@ public sealed partial class MetadataTests
     private static readonly string[] InternalAnnotations =
     [
         // They describe the manifest of a resource, and a status cannot change in the same write.
-        .. Keys("applied-spec commit desired-hash file sequence taken-from"),
+        .. Keys("applied-spec commit desired-hash sequence taken-from"),
         "setup.gitopskafka.io/defaults-hash",
         // Only the webhook knows the user, and it can change only the object in the request.
         .. Keys("approved-by"),

@@ -404,7 +404,7 @@ public sealed class HiddenTopicTests : IDisposable
             ["message"] = message,
             ["lastTransitionTime"] = "2026-01-01T00:00:00Z",
         };
-        json["status"] = new JsonObject { ["conditions"] = new JsonArray(condition) };
+        json["status"]!["conditions"] = new JsonArray(condition);
         return KubeObject.Of(live.Key.Type, json);
     }
 
@@ -429,7 +429,7 @@ public sealed class HiddenTopicTests : IDisposable
         Assert.Equal(block, FindBlock(await ReadWithCliAsync("HEAD"), live));
         Assert.Equal(block, FindBlock(await ReadWithCliAsync(null), live));
         var earlier = live.ToNode();
-        earlier["metadata"]!["annotations"]!.AsObject().Remove(MetadataKeys.File);
+        earlier["status"]![AppliedManifest.Field]!["file"] = "";
         Assert.Equal(block, FindBlock(await _repository.PollAsync(), KubeObject.Of(live.Key.Type, earlier)));
         return block;
     }
@@ -475,11 +475,16 @@ public sealed class HiddenTopicTests : IDisposable
         var (_, manifest, location) = revision.Resources.Values.Single(desired => desired.Key.Name == name);
         var json = manifest.ToNode();
         json["metadata"]!["labels"] = new JsonObject { [MetadataKeys.Source] = revision.Commit.SourceLabel };
-        json["metadata"]!["annotations"] = new JsonObject
+        json["metadata"]!["annotations"] = new JsonObject { [MetadataKeys.Commit] = revision.Commit.Sha };
+        var record = new JsonObject
         {
-            [MetadataKeys.Commit] = revision.Commit.Sha,
-            [MetadataKeys.File] = $"https://git.example.com/platform.git main {location.Split(':')[0]}",
+            ["source"] = revision.Commit.SourceLabel,
+            ["repository"] = "https://git.example.com/platform.git",
+            ["branch"] = "main",
+            ["file"] = location.Split(':')[0],
+            ["fileCommit"] = revision.Commit.Sha,
         };
+        json["status"] = new JsonObject { [AppliedManifest.Field] = record };
         return KubeObject.Of(manifest.Key.Type, json);
     }
 

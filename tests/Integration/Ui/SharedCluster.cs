@@ -164,13 +164,14 @@ internal sealed class SharedCluster
             { "apiVersion": "{{ResourceKinds.ApiVersion}}", "kind": "{{key.Kind}}",
               "metadata": { "namespace": "{{key.Namespace}}", "name": "{{key.Name}}",
                 "labels": { "owner": "{{owner}}", "{{MetadataKeys.Source}}": "{{MetadataKeys.SourceLabelOf(Source)}}" },
-                "annotations": { "{{MetadataKeys.Commit}}": "{{Sha}}",
-                  "{{MetadataKeys.File}}":
-                    "https://github.example.com/{{owner}}/kafka.git main kafka/{{key.Name}}.yaml" } },
+                "annotations": { "{{MetadataKeys.Commit}}": "{{Sha}}" } },
               "spec": { {{spec}} } }
             """,
             $$"""
             { {{status}} "observedGeneration": 1,
+              "lastApplied": { "source": "{{MetadataKeys.SourceLabelOf(Source)}}", "fileCommit": "{{Sha}}",
+                "repository": "https://github.example.com/{{owner}}/kafka.git", "branch": "main",
+                "file": "kafka/{{key.Name}}.yaml" },
               "conditions": [{ "type": "Ready", "status": "True", "reason": "Applied", "message": "for {{owner}}" }] }
             """
         );

@@ -22,6 +22,7 @@ public sealed class PublicInterfaceTests
         "metadata gitopskafka.io/changed-in",
         "metadata gitopskafka.io/default-acks",
         "metadata gitopskafka.io/delete",
+        "metadata gitopskafka.io/file",
         "metadata gitopskafka.io/finalize",
         "metadata gitopskafka.io/grow",
         "metadata gitopskafka.io/grow-reason",

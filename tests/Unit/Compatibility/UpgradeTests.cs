@@ -212,6 +212,10 @@ public sealed class UpgradeTests
                 live.Annotation("gitopskafka.io/changed-in") ?? live.Annotation(MetadataKeys.Commit) ?? "",
                 record.ChangedIn
             );
+            Assert.Equal(
+                live.Annotation("gitopskafka.io/file") ?? "",
+                $"{record.Repository} {record.Branch} {record.File}".Trim()
+            );
         });
     }
 

@@ -183,11 +183,6 @@ internal static class AnnotationsPage
             "Kafka pod",
             "How far the node has [isolated](../guides/listeners.md#super-users) the internal principals.",
         ],
-        [
-            "gitopskafka.io/file",
-            "Resource",
-            "The repository, branch and file of the last applied manifest, separated by spaces.",
-        ],
         ["gitopskafka.io/cluster-id", "PVC of a controller", "The ID of a cluster that has migrated from ZooKeeper."],
         [
             "gitopskafka.io/log-levels",

@@ -58,6 +58,23 @@ public sealed class AppliedManifestTests
             }
         );
 
+    [Fact]
+    public void Move_records_its_file_without_a_write_of_the_resource() =>
+        _fixture.Run(
+            async (worker, _) =>
+            {
+                await worker.ApplyAsync(ChangeRequests.Of(Grown, "first") with { File = "orders.yaml" }, Grown);
+                _fixture.Api.Requests.Clear();
+
+                var move = ChangeRequests.Of(Grown, "move") with { File = "shop/orders.yaml", IsOnlyMove = true };
+                await worker.ApplyAsync(move, Grown);
+
+                var record = await ReadAsync(Grown);
+                Assert.Equal(("first", "shop/orders.yaml"), (record?.ChangeId, record?.File));
+                Assert.False(_fixture.Api.Requests.ContainsKey("apply KafkaTopic"));
+            }
+        );
+
     private async Task WriteWithoutStatusAsync(DesiredResource desired)
     {
         var effect = ResourceWrite.Plan(desired, World.Commit, new World().Observed)!;

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -11,7 +12,12 @@ internal sealed partial class World
     public World Has(DesiredResource resource, Action<JsonObject>? edit = null)
     {
         var effect = (Effect.ApplyObject)Planner.PlanOne(resource, Commit, World.Empty)!.Effects[0];
-        Store(effect.Desired, edit);
+        var record = AppliedManifest.For(effect.Desired) with { ChangedIn = Commit.Sha };
+        Store(effect.Desired, json =>
+        {
+            json["status"]![AppliedManifest.Field] = JsonSerializer.SerializeToNode(record, ResourceJson.Options);
+            edit?.Invoke(json);
+        });
         return this;
     }
 

@@ -85,8 +85,8 @@ internal sealed partial class VolatileValues
                 leaves[path] = MaskText(WithoutRequest(value));
             else if (field == "Pod metadata.labels.controller-revision-hash")
                 leaves[path] = IsNewestRevision(value, json) ? "<current>" : "<outdated>";
-            else if (path == "metadata.annotations.gitopskafka.io/file")
-                leaves[path] = Mask + value[value.IndexOf(' ', StringComparison.Ordinal)..];
+            else if (path == "status.lastApplied.repository" && value.Length > 0)
+                leaves[path] = Mask;
             else if (HashesToken(json) && path.EndsWith("/config-hash", StringComparison.Ordinal))
                 leaves[path] = Mask;
             else
@@ -147,7 +147,7 @@ internal sealed partial class VolatileValues
     [GeneratedRegex(
         """
             ^(\w+\ metadata\.annotations\.gitopskafka\.io/(commit|sequence|acknowledged)
-            |\w+\ status\.lastApplied\.(changeId|changedIn)
+            |\w+\ status\.lastApplied\.(changeId|changedIn|fileCommit)
             |ConfigMap\ metadata\.annotations\.gitopskafka\.io/reconcile-requested-at
             |KafkaBackup\ status\.lastRecoverablePoint\.(checkpoint|commit|hash)
             |Secret\ data\.revision-\w+

@@ -123,7 +123,7 @@ internal static partial class EditOracle
 
     /// <summary>Matches what changes in a resource with every commit, or with the passing of time.</summary>
     [GeneratedRegex(
-        @"^(spec\b|metadata\.annotations\.gitopskafka\.io/(commit|sequence|file"
+        @"^(spec\b|metadata\.annotations\.gitopskafka\.io/(commit|sequence"
             + @"|desired-hash)$"
             + @"|status\.(commit|appliedCommit|head|sla\.|lastApplied\.|lastRecoverablePoint\.))"
     )]
