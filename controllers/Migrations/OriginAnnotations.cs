@@ -33,5 +33,9 @@ internal static class OriginAnnotations
         return record with { Repository = repository, Branch = branch, File = path, FileCommit = commit };
     }
 
-    private static string? Read(KubeObject live, string name) => live.Annotation(MetadataKeys.Prefix + name);
+    /// <summary>Returns the value for the <see cref="DefaultsRecord"/>, or null if the resource has none.</summary>
+    public static string? DefaultsHashOf(KubeObject live) => Read(live, "defaults-hash", subdomain: "setup.");
+
+    private static string? Read(KubeObject live, string name, string subdomain = "") =>
+        live.Annotation(subdomain + MetadataKeys.Prefix + name);
 }

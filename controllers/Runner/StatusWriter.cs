@@ -255,6 +255,7 @@ internal sealed class StatusWriter(
             return status;
         if (AcceptanceGuard.AppliesTo(ResourceKinds.Get(live.Key.Type.Kind)))
             status = acceptances.AddTo(status, live);
+        status = With(status, DefaultsRecord.Field, live.Status.Field(DefaultsRecord.Field));
         var applied = WriteScope.RunOf(live.Key)?.RecordFor(live)
             ?? AppliedManifest.StoredIn(live)
             ?? OriginAnnotations.Convert(live);

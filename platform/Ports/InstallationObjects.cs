@@ -80,10 +80,7 @@ public static class InstallationObjects
         // Every installation shares the CRDs, and a namespace that the user created gets only one label.
         if (live.Key.Type.Group != ResourceKinds.Group)
             return desired.Label(ManagedBy) is null || (isUnclaimed && IsRepository(live));
-        if (
-            KeysOf(live, "metadata", "annotations")
-                .Any(name => name.StartsWith($"setup.{MetadataKeys.Prefix}", StringComparison.Ordinal))
-        )
+        if (ManagedFields.Of(live).Any(entry => entry.Text("manager") == MetadataKeys.SetupManager))
             return true;
         // A source that gets another repository prunes its resources.
         return isUnclaimed && live.At("spec")?.Text("url") == desired.At("spec")?.Text("url");

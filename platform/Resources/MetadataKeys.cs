@@ -31,7 +31,10 @@ public static class MetadataKeys
     /// <summary>The field manager of requests from the CLI. The audit log records it as the requester.</summary>
     public const string CliManager = "gitopskafka-cli";
 
-    /// <summary>The field manager for the GitSource and the namespace label of a Helm release.</summary>
+    /// <summary>
+    /// The field manager for the GitSource and the namespace label of a Helm release, and for the
+    /// <see cref="DefaultsRecord"/>.
+    /// </summary>
     public const string SetupManager = "gitopskafka-setup";
 
     /// <summary>The field manager of the objects that the CLI installs.</summary>

@@ -140,7 +140,7 @@ internal sealed class SourceStatusReporter(
     {
         var source = StoredIn == live.Key ? stored : OwnRepository.ToSource(stored, live.Key.Name);
         var status = source.At("status")?.Deserialize<GitSourceStatus>(ResourceJson.Options);
-        return status is null ? null : status with { LastApplied = null };
+        return status is null ? null : status with { LastApplied = null, AppliedDefaults = null };
     }
 
     private Task<KubeObject> WriteAsync(KubeObject stored, GitSourceStatus status, CancellationToken cancellationToken)

@@ -26,7 +26,6 @@ public sealed partial class MetadataTests
     [
         // They describe the manifest of a resource, and a status cannot change in the same write.
         .. Keys("applied-spec commit desired-hash sequence taken-from"),
-        "setup.gitopskafka.io/defaults-hash",
         // Only the webhook knows the user, and it can change only the object in the request.
         .. Keys("approved-by"),
         // They must survive a restore of a cluster without its status, because they say what to finish or to remove.

@@ -1,5 +1,7 @@
 using GitOpsKafka.Platform.EventClusters;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Worker.Setup;
@@ -41,7 +43,16 @@ internal sealed partial class EventClusterSeeder(
         try
         {
             var manifest = defaults.Manifest;
-            if (await InstallationSetup.SeedAsync(kubernetes, manifest, defaults.Hash, Apply, cancellationToken))
+            if (
+                await InstallationSetup.SeedAsync(
+                    kubernetes,
+                    manifest,
+                    defaults.Hash,
+                    Apply,
+                    IsUnedited,
+                    cancellationToken
+                )
+            )
                 LogSeeded(defaults.Key);
             _lastErrors.Remove(defaults.Key);
         }
@@ -52,6 +63,9 @@ internal sealed partial class EventClusterSeeder(
             _lastErrors[defaults.Key] = failure.Message;
         }
     }
+
+    /// <summary>The loss of a status must not revert a manual change, such as more brokers or larger volumes.</summary>
+    private static bool IsUnedited(KubeObject live) => FieldOwners.ManagersOf(live, "spec").IsEmpty;
 
     [LoggerMessage(2400, LogLevel.Information, "Applied the default configuration of {ResourceKey}")]
     private partial void LogSeeded(ResourceKey resourceKey);

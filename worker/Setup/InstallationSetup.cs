@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Migrations;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -16,12 +17,6 @@ namespace GitOpsKafka.Worker.Setup;
 /// </summary>
 internal sealed class InstallationSetup(IKubernetesApi kubernetes, IOptions<SetupOptions> options)
 {
-    /// <summary>
-    /// The hash of the input from which a resource was last applied. Rule GEN-13 reserves the prefix
-    /// <c>gitopskafka.io/</c> on resources.
-    /// </summary>
-    private const string HashAnnotation = "setup.gitopskafka.io/defaults-hash";
-
     private static readonly ApplyOptions Apply = new(MetadataKeys.SetupManager);
 
     /// <summary>Sets the label by which the NetworkPolicies of managed clusters admit GitOpsKafka.</summary>
@@ -51,13 +46,15 @@ internal sealed class InstallationSetup(IKubernetesApi kubernetes, IOptions<Setu
             ?? throw new FormatException($"{key} does not exist; create it, or remove Setup:SourceConfigMap");
         var desired = RenderSource(configMap);
         var hash = TextHash.Of($"{configMap.Uid}/{configMap.ResourceVersion}");
-        return await SeedAsync(kubernetes, desired, hash, Apply, cancellationToken) ? desired.Key : null;
+        var isApplied = await SeedAsync(kubernetes, desired, hash, Apply, _ => true, cancellationToken);
+        return isApplied ? desired.Key : null;
     }
 
     /// <summary>
     /// Applies a resource of the installation if it is missing or the hash of its input has changed, so a manual change
     /// lasts until then. A resource that a source manages is left to that source.
     /// </summary>
+    /// <param name="mayReplace">Decides about a resource whose status has no hash, as after a restore.</param>
     /// <returns>Whether the resource was applied.</returns>
     /// <exception cref="KubernetesApiException">The resource is foreign, or a request failed.</exception>
     public static async Task<bool> SeedAsync(
@@ -65,21 +62,49 @@ internal sealed class InstallationSetup(IKubernetesApi kubernetes, IOptions<Setu
         KubeObject defaults,
         string hash,
         ApplyOptions apply,
+        Predicate<KubeObject> mayReplace,
         CancellationToken cancellationToken
     )
     {
         var live = await api.GetAsync(defaults.Key, cancellationToken);
         if (live is not null && (live.IsTerminating || !UnmanagedResources.IsUnmanaged(live)))
             return false;
-        if (live?.Annotation(HashAnnotation) == hash)
+        var recorded = live?.Status.Text(DefaultsRecord.Field);
+        if (recorded == hash)
             return false;
         InstallationObjects.RequireReplaceable(live, defaults);
-        var json = defaults.ToNode();
-        json["metadata"]!["annotations"] = new JsonObject { [HashAnnotation] = hash };
+        if (live is not null)
+        {
+            recorded ??= OriginAnnotations.DefaultsHashOf(live);
+            if (recorded == hash || (recorded is null && !mayReplace(live)))
+            {
+                await RecordAsync(api, live, hash, cancellationToken);
+                return false;
+            }
+        }
+
         // The precondition keeps this write from replacing a manifest that was just applied from Git.
-        var desired = Preconditions.Require(KubeObject.Of(defaults.Key.Type, json), live);
-        await api.ApplyAsync(desired, apply, cancellationToken);
+        var applied = await api.ApplyAsync(Preconditions.Require(defaults, live), apply, cancellationToken);
+        await RecordAsync(api, applied, hash, cancellationToken);
         return true;
+    }
+
+    private static async Task RecordAsync(
+        IKubernetesApi api,
+        KubeObject live,
+        string hash,
+        CancellationToken cancellationToken
+    )
+    {
+        var status = live.ToApplyPatch("status", new JsonObject { [DefaultsRecord.Field] = hash });
+        try
+        {
+            await api.ApplyStatusAsync(Preconditions.Require(status, live), Apply, cancellationToken);
+        }
+        catch (KubernetesApiException outdated) when (outdated.IsConflict)
+        {
+            // Another worker may have applied another input since, so the next round decides again.
+        }
     }
 
     private static KubeObject RenderSource(KubeObject configMap)

@@ -374,6 +374,9 @@ public sealed record KafkaClusterStatus
     [Description(AppliedManifest.FieldDescription)]
     public AppliedManifest? LastApplied { get; init; }
 
+    [Description(DefaultsRecord.FieldDescription)]
+    public string? AppliedDefaults { get; init; }
+
     [Description("The kstatus conditions Ready, Reconciling and Stalled, and the results of health checks.")]
     public IReadOnlyList<Condition> Conditions { get; init; } = [];
 

@@ -118,6 +118,9 @@ public sealed record GitSourceSpec
 
 public sealed record GitSourceStatus : ResourceStatus
 {
+    [Description(DefaultsRecord.FieldDescription)]
+    public string? AppliedDefaults { get; init; }
+
     [Description("The latest commit that was fetched.")]
     public string? Head { get; init; }
 

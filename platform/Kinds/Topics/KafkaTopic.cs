@@ -76,6 +76,9 @@ public sealed record KafkaTopicSpec
 
 public sealed record KafkaTopicStatus : ResourceStatus
 {
+    [Description(DefaultsRecord.FieldDescription)]
+    public string? AppliedDefaults { get; init; }
+
     [Description("Current number of partitions.")]
     public int? Partitions { get; init; }
 

@@ -87,6 +87,9 @@ public sealed record KafkaUserSpec
 
 public sealed record KafkaUserStatus : ResourceStatus
 {
+    [Description(DefaultsRecord.FieldDescription)]
+    public string? AppliedDefaults { get; init; }
+
     [Description("Name of the user in Kafka, without the \"User:\" prefix.")]
     public string? UserName { get; init; }
 

@@ -219,6 +219,16 @@ public sealed class UpgradeTests
         });
     }
 
+    [Fact]
+    public void Hash_of_the_applied_defaults_is_read_from_its_annotation()
+    {
+        var cluster = new Release("523cb95e")
+            .ReadObjects()
+            .Single(live => live.Key is { Type.Kind: KafkaCluster.KindName, Name: "gitopskafka-events" });
+
+        Assert.Matches("^[0-9a-f]{64}$", OriginAnnotations.DefaultsHashOf(cluster));
+    }
+
     [Theory]
     [MemberData(nameof(Release.NamesWithInstallation), MemberType = typeof(Release))]
     public void Sla_history_is_read_without_losing_a_result(string name)

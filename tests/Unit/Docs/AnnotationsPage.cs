@@ -304,7 +304,10 @@ internal static class AnnotationsPage
         ["gitopskafka-hand-applied", "The metadata that GitOpsKafka adds to resources that are not managed by Git."],
         ["gitopskafka-install", "The objects that `gitopskafka bootstrap` and `gitopskafka install` apply."],
         ["gitopskafka-rejections", "The condition `ApplyHealthy`."],
-        ["gitopskafka-setup", "The GitSource of a Helm release, and the label on its namespace."],
+        [
+            "gitopskafka-setup",
+            "The GitSource of a Helm release, the label on its namespace, and `status.appliedDefaults`.",
+        ],
         ["gitopskafka-status", "The status of resources."],
         [
             "gitopskafka-worker",
@@ -346,10 +349,6 @@ internal static class AnnotationsPage
                 + "[only from workers and administrators](../guides/tenants.md#who-is-trusted)."
         );
         page.AddTable(["Annotation", "Object", "Description"], Records.Select(Row));
-        page.Add(
-            "`setup.gitopskafka.io/defaults-hash` identifies the input from which a worker created a resource "
-                + "of the installation."
-        );
         page.Add("## Labels");
         page.AddTable(["Label", "Object", "Description"], Labels.Select(Row));
         page.Add(

@@ -81,6 +81,33 @@ public sealed class InstallationSetupTests
         Assert.Null(await _setup.ApplySourceAsync(ConfigMap, default));
     }
 
+    [Theory]
+    [InlineData(null, false, false)]
+    [InlineData(null, true, true)]
+    [InlineData("current", true, false)]
+    [InlineData("previous", false, true)]
+    public async Task Resource_without_a_record_is_compared_with_the_annotation_of_an_earlier_release(
+        string? annotated,
+        bool mayReplace,
+        bool isApplied
+    )
+    {
+        var metadata = new JsonObject { ["name"] = Source.Name };
+        if (annotated is not null)
+            metadata["annotations"] = new JsonObject { ["setup.gitopskafka.io/defaults-hash"] = annotated };
+        var spec = new JsonObject { ["url"] = SecondUrl };
+        await ApplyAsync(ResourceKinds.Sources, metadata, "spec", spec, MetadataKeys.SetupManager);
+        var json = Source.NewObject();
+        json["spec"] = new JsonObject { ["url"] = FirstUrl };
+        var defaults = KubeObject.Of(Source.Type, json);
+        var options = new ApplyOptions(MetadataKeys.SetupManager);
+
+        await InstallationSetup.SeedAsync(_api, defaults, "current", options, _ => mayReplace, default);
+
+        Assert.Equal(isApplied ? FirstUrl : SecondUrl, await GetUrlAsync());
+        Assert.Equal("current", (await _api.GetAsync(Source, default))!.Status.Text(DefaultsRecord.Field));
+    }
+
     [Fact]
     public async Task Missing_or_invalid_ConfigMap_is_reported()
     {
