@@ -1,10 +1,8 @@
-using System.Net;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Migrations;
@@ -32,15 +30,8 @@ internal sealed class AcceptanceLoop(StatusWriter status) : ControlLoop
 
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        try
-        {
-            await status.WriteAcceptanceOrConflictAsync(item.Live, cancellationToken);
-            return LoopResult.Done;
-        }
-        catch (KubernetesApiException outdated) when (outdated.IsConflict || outdated.Status == HttpStatusCode.NotFound)
-        {
-            return LoopResult.Retry;
-        }
+        await status.WriteAcceptanceAsync(item.Live, cancellationToken);
+        return LoopResult.Done;
     }
 
     private static bool IsMissingFrom(KubeObject live) =>

@@ -1,5 +1,6 @@
 using System.Net;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -89,14 +90,36 @@ internal sealed class AcceptanceGuard(
     /// <summary>Writes the record if no status has included it. A first status always includes it.</summary>
     public async Task StoreAsync(ChangeRun run, CancellationToken cancellationToken)
     {
-        if (run.Resource.Live is not { } known || acceptances.Of(known) == Acceptance.Of(known))
+        if (run.Resource.Live is { } known && IsUnstored(known))
+            await WriteIfAsync(known, live => live.ObservedGeneration > 0 && IsUnstored(live), cancellationToken);
+
+        bool IsUnstored(KubeObject live) => acceptances.Of(live) != Acceptance.Of(live);
+    }
+
+    /// <summary>Writes the <see cref="AppliedManifest"/>. It sends no request if a status has included it.</summary>
+    public async Task StoreAppliedAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var tracked = run.Resource.Live;
+        if ((run.WrittenResource ?? tracked) is not { } known || run.RecordFor(known) is not { } record)
             return;
+        if (record == run.StoredRecord || (tracked is not null && record == AppliedManifest.StoredIn(tracked)))
+            return;
+        using var scope = WriteScope.BeginChange(run);
+        await WriteIfAsync(known, IsUnstored, cancellationToken);
+        run.StoredRecord = record;
+
+        bool IsUnstored(KubeObject live) => run.RecordFor(live) is { } next && next != AppliedManifest.StoredIn(live);
+    }
+
+    private async Task WriteIfAsync(
+        KubeObject known,
+        Predicate<KubeObject> isNeeded,
+        CancellationToken cancellationToken
+    )
+    {
         try
         {
-            if (
-                await kubernetes.GetAsync(known.Key, cancellationToken) is { ObservedGeneration: > 0 } live
-                && acceptances.Of(live) != Acceptance.Of(live)
-            )
+            if (await kubernetes.GetAsync(known.Key, cancellationToken) is { } live && isNeeded(live))
                 await status.WriteAcceptanceAsync(live, cancellationToken);
         }
         catch (KubernetesApiException failure) when (failure.IsRejection || failure.Status == HttpStatusCode.NotFound)

@@ -35,7 +35,7 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
     /// <summary>The response to the last write of the manifest; null if the run has not written it.</summary>
     public KubeObject? WrittenResource { get; set; }
 
-    /// <summary>What <see cref="ResourceApplier.RecordAsync"/> has last stored; null before that.</summary>
+    /// <summary>What <see cref="AcceptanceGuard.StoreAppliedAsync"/> has last stored; null before that.</summary>
     public AppliedManifest? StoredRecord { get; set; }
 
     /// <summary>Whether a check has failed. The deletion of the live resource then does not end the checks.</summary>

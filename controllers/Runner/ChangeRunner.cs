@@ -81,7 +81,7 @@ internal sealed class ChangeRunner(
             acceptance.AcceptIfApplied(run);
 
         // The change has run, so its outcome must be reported even if the process is stopping.
-        await resources.RecordAsync(run, CancellationToken.None);
+        await acceptance.StoreAppliedAsync(run, CancellationToken.None);
         await acceptance.StoreAsync(run, CancellationToken.None);
         return outcome;
     }
@@ -145,7 +145,7 @@ internal sealed class ChangeRunner(
     {
         // The status of an object in a server includes the record. Other changes can take hours, and write no status.
         if (ResourceKinds.Get(run.Desired.Key.Kind).Category != KindCategory.ServerObject)
-            await resources.RecordAsync(run, cancellationToken);
+            await acceptance.StoreAppliedAsync(run, cancellationToken);
 
         // A move must not revert drift. A dependent controller leaves drift alone, and updates the status.
         return run.Request.IsOnlyMove && controller is not DependentController

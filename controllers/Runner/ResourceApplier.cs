@@ -1,8 +1,5 @@
-using System.Net;
-using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.Runner;
 
@@ -10,13 +7,7 @@ namespace GitOpsKafka.Controllers.Runner;
 /// Applies the Kubernetes resource of a change, without querying other servers. Afterward, the API server has confirmed
 /// <see cref="Run.Resource"/>. Thread-safe.
 /// </summary>
-internal sealed class ResourceApplier(
-    IKubernetesApi kubernetes,
-    ObjectWriter writer,
-    AcceptanceGuard acceptance,
-    StatusWriter status,
-    ILogger<ResourceApplier> logger
-)
+internal sealed class ResourceApplier(IKubernetesApi kubernetes, ObjectWriter writer, AcceptanceGuard acceptance)
 {
     /// <inheritdoc cref="AcceptanceGuard.AcceptIfApplied"/>
     public void AcceptIfApplied(ChangeRun run) => acceptance.AcceptIfApplied(run);
@@ -55,32 +46,6 @@ internal sealed class ResourceApplier(
         if (PlanWrite(run, observed) is { } effect)
             await WriteAsync(run, effect, cancellationToken);
         return null;
-    }
-
-    /// <summary>
-    /// Writes the <see cref="AppliedManifest"/> of a run. It sends no request if a status has included it.
-    /// </summary>
-    public async Task RecordAsync(ChangeRun run, CancellationToken cancellationToken)
-    {
-        var tracked = run.Resource.Live;
-        if ((run.WrittenResource ?? tracked) is not { } known || run.RecordFor(known) is not { } record)
-            return;
-        if (record == run.StoredRecord || (tracked is not null && record == AppliedManifest.StoredIn(tracked)))
-            return;
-        try
-        {
-            using var scope = WriteScope.BeginChange(run);
-            var live = await kubernetes.GetAsync(known.Key, cancellationToken);
-            if (live is not null && run.RecordFor(live) is { } current && current != AppliedManifest.StoredIn(live))
-                await status.WriteAcceptanceAsync(live, cancellationToken);
-        }
-        catch (KubernetesApiException failure) when (failure.IsRejection || failure.Status == HttpStatusCode.NotFound)
-        {
-            // The outcome of the change must describe the manifest, and not the status.
-            logger.StatusUpdateFailed(failure, $"{known}");
-        }
-
-        run.StoredRecord = record;
     }
 
     /// <summary>

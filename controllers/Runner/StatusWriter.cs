@@ -42,20 +42,13 @@ internal sealed class StatusWriter(
         CancellationToken cancellationToken
     )
     {
-        if (resource is { IsAssumed: false, Live: { } known })
+        if (
+            resource is { IsAssumed: false, Live: { } known }
+            && await TryWriteAsync(known, status(known), cancellationToken) is { } written
+        )
         {
-            try
-            {
-                resource.Confirm(
-                    await WriteIfChangedAsync(known, status(known), isConditional: true, cancellationToken)
-                );
-                return;
-            }
-            catch (KubernetesApiException outdated)
-                when (outdated.IsConflict || outdated.Status == HttpStatusCode.NotFound)
-            {
-                // The resource was changed or deleted in the meantime, so it is read below.
-            }
+            resource.Confirm(written);
+            return;
         }
 
         // The result is not recorded, so that a later step still notices that the resource has changed.
@@ -63,41 +56,30 @@ internal sealed class StatusWriter(
             await WriteAsync(live, status(live), cancellationToken);
     }
 
-    /// <returns>False if the live status was already equal.</returns>
-    public async Task<bool> WriteAsync<T>(KubeObject live, T status, CancellationToken cancellationToken)
-    {
-        var written = acceptances is null
-            ? await WriteIfChangedAsync(live, status, isConditional: false, cancellationToken)
-            : await KeepAcceptanceAsync(
-                live,
-                current => WriteIfChangedAsync(current, status, isConditional: true, cancellationToken),
-                cancellationToken
-            );
-        return !ReferenceEquals(written, live);
-    }
+    /// <summary>Writes a status even if the resource has changed, unless it was deleted.</summary>
+    public Task WriteAsync<T>(KubeObject live, T status, CancellationToken cancellationToken) =>
+        RepeatAsync(live, current => WriteOrConflictAsync(current, status, cancellationToken), cancellationToken);
 
     /// <summary>Writes a status on the condition that the resource has not changed.</summary>
+    /// <returns>The updated resource, or the given one if its status was already equal.</returns>
     /// <exception cref="KubernetesApiException">The resource was changed or deleted.</exception>
-    public Task WriteOrConflictAsync<T>(KubeObject live, T status, CancellationToken cancellationToken) =>
-        WriteIfChangedAsync(live, status, isConditional: true, cancellationToken);
+    public Task<KubeObject> WriteOrConflictAsync<T>(KubeObject live, T status, CancellationToken cancellationToken)
+    {
+        var json = PodCauses.AddTo(
+            WithoutRemoval(JsonSerializer.SerializeToElement(status, ResourceJson.Options)),
+            podProblems?.ProblemsOf(live.Key) ?? []
+        );
+        json = conflicts?.AddTo(json, live) ?? json;
+        foreach (var field in ResourceKinds.Get(live.Key.Type.Kind).StatusRecords)
+            json = With(json, field, live.Status.Field(field));
+        return ApplyIfChangedAsync(live, json, cancellationToken);
+    }
 
     /// <summary>Writes a status that was computed from a cached resource, unless that resource has changed.</summary>
     /// <returns>False if the live status was already equal, or if the resource was changed or deleted.</returns>
     public async Task<bool> WriteIfUnchangedAsync<T>(KubeObject live, T status, CancellationToken cancellationToken)
-        where T : notnull
-    {
-        try
-        {
-            return !ReferenceEquals(
-                await WriteIfChangedAsync(live, status, isConditional: true, cancellationToken),
-                live
-            );
-        }
-        catch (KubernetesApiException outdated) when (outdated.IsConflict || outdated.Status == HttpStatusCode.NotFound)
-        {
-            return false;
-        }
-    }
+        where T : notnull =>
+        await TryWriteAsync(live, status, cancellationToken) is { } written && !ReferenceEquals(written, live);
 
     /// <summary>
     /// Writes the condition that reports a blocked change, and the state of a blocked deletion. They have their own
@@ -151,99 +133,90 @@ internal sealed class StatusWriter(
         CancellationToken cancellationToken
     )
     {
-        for (var attempt = 1; ; attempt++)
+        return await RepeatAsync(live, WriteOnceAsync, cancellationToken)
+            ?? throw new KubernetesApiException(HttpStatusCode.Conflict, "Conflict", $"{live.Key} was deleted");
+
+        Task<KubeObject> WriteOnceAsync(KubeObject current)
         {
-            var record = JsonSerializer.SerializeToElement(value(live), ResourceJson.Options);
-            var status = StatusWithoutBlock(live) ?? JsonElement.Parse("{}");
+            var record = JsonSerializer.SerializeToElement(value(current), ResourceJson.Options);
+            var status = StatusWithoutBlock(current) ?? JsonElement.Parse("{}");
             var json = With(status, field, record);
-            if (JsonElement.DeepEquals(status, json))
-                return live;
-            try
-            {
-                return await ApplyIfChangedAsync(live, json, isConditional: true, cancellationToken);
-            }
-            catch (KubernetesApiException outdated) when (outdated.IsConflict && attempt < MaxAttempts)
-            {
-                if (await kubernetes.GetAsync(live.Key, cancellationToken) is not { } found || found.Uid != live.Uid)
-                    throw;
-                live = found;
-            }
+            return JsonElement.DeepEquals(status, json)
+                ? Task.FromResult(current)
+                : ApplyIfChangedAsync(current, json, cancellationToken);
         }
     }
 
     /// <summary>Writes only the records of the accepted and the applied manifest.</summary>
-    public Task WriteAcceptanceAsync(KubeObject live, CancellationToken cancellationToken) =>
-        KeepAcceptanceAsync(
-            live,
-            current => WriteAcceptanceOrConflictAsync(current, cancellationToken),
-            cancellationToken
-        );
-
-    /// <summary>Like <see cref="WriteAcceptanceAsync"/>, but only if the resource has not changed.</summary>
-    /// <exception cref="KubernetesApiException">The resource was changed or deleted.</exception>
-    public Task<KubeObject> WriteAcceptanceOrConflictAsync(KubeObject live, CancellationToken cancellationToken)
+    public Task WriteAcceptanceAsync(KubeObject live, CancellationToken cancellationToken)
     {
-        var json = WithManifestRecords(JsonElement.Parse("{}"), live);
-        return ApplyAsync(live, json, MetadataKeys.AcceptanceManager, live.ResourceVersion, cancellationToken);
+        return RepeatAsync(live, WriteOnceAsync, cancellationToken);
+
+        Task<KubeObject> WriteOnceAsync(KubeObject current)
+        {
+            var json = WithManifestRecords(JsonElement.Parse("{}"), current);
+            return ApplyAsync(
+                current,
+                json,
+                MetadataKeys.AcceptanceManager,
+                current.ResourceVersion,
+                cancellationToken
+            );
+        }
+    }
+
+    /// <returns>The resource afterward; null if it was changed or deleted.</returns>
+    private async Task<KubeObject?> TryWriteAsync<T>(KubeObject live, T status, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await WriteOrConflictAsync(live, status, cancellationToken);
+        }
+        catch (KubernetesApiException failure) when (IsOutdated(failure))
+        {
+            return null;
+        }
     }
 
     /// <summary>
-    /// Repeats a conditional write with the current resource, because another worker may have accepted a newer version.
-    /// The older record would exempt its manifest from the checks, and would no longer excuse existing violations.
+    /// Repeats a conditional write with the current resource, because another worker may have written a newer record.
+    /// An older acceptance would exempt its manifest from the checks, and would no longer excuse existing violations.
     /// </summary>
-    /// <returns>The result of the write, or the given resource if it was deleted.</returns>
-    private async Task<KubeObject> KeepAcceptanceAsync(
+    /// <returns>The resource afterward; null if it was deleted.</returns>
+    private async Task<KubeObject?> RepeatAsync(
         KubeObject live,
         Func<KubeObject, Task<KubeObject>> write,
         CancellationToken cancellationToken
     )
     {
-        var current = live;
         for (var attempt = 1; ; attempt++)
         {
             try
             {
-                return await write(current);
+                return await write(live);
             }
-            catch (KubernetesApiException outdated) when (outdated.IsConflict && attempt < MaxAttempts)
+            catch (KubernetesApiException failure) when (IsOutdated(failure) && attempt < MaxAttempts)
             {
                 if (await kubernetes.GetAsync(live.Key, cancellationToken) is not { } found || found.Uid != live.Uid)
-                    return live;
-                current = found;
+                    return null;
+                live = found;
             }
         }
     }
 
-    /// <returns>The updated resource, or the given one if its status was already equal.</returns>
-    private Task<KubeObject> WriteIfChangedAsync<T>(
-        KubeObject live,
-        T status,
-        bool isConditional,
-        CancellationToken cancellationToken
-    )
-    {
-        var json = PodCauses.AddTo(
-            WithoutRemoval(JsonSerializer.SerializeToElement(status, ResourceJson.Options)),
-            podProblems?.ProblemsOf(live.Key) ?? []
-        );
-        json = conflicts?.AddTo(json, live) ?? json;
-        foreach (var field in ResourceKinds.Get(live.Key.Type.Kind).StatusRecords)
-            json = With(json, field, live.Status.Field(field));
-        return ApplyIfChangedAsync(live, json, isConditional, cancellationToken);
-    }
+    private static bool IsOutdated(KubernetesApiException failure) =>
+        failure.IsConflict || failure.Status == HttpStatusCode.NotFound;
 
     private async Task<KubeObject> ApplyIfChangedAsync(
         KubeObject live,
         JsonElement json,
-        bool isConditional,
         CancellationToken cancellationToken
     )
     {
         json = WithManifestRecords(json, live);
         if (StatusWithoutBlock(live) is { } liveStatus && JsonElement.DeepEquals(liveStatus, json))
             return live;
-        var resourceVersion = isConditional ? live.ResourceVersion : null;
-        return await ApplyAsync(live, json, MetadataKeys.StatusManager, resourceVersion, cancellationToken);
+        return await ApplyAsync(live, json, MetadataKeys.StatusManager, live.ResourceVersion, cancellationToken);
     }
 
     /// <summary>
