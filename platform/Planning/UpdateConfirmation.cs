@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
@@ -29,33 +30,44 @@ public static class UpdateConfirmation
     /// <summary>Returns whether the reconciler must answer a token with an event.</summary>
     public static bool NeedsEvent(string token) => token.StartsWith(EventPrefix, StringComparison.Ordinal);
 
-    /// <returns>The token that a worker waits for; null if there is none, or if the change must not proceed.</returns>
-    public static string? TokenOf(Change change) =>
-        change is { Blocked: null, Desired: { IsUnmanaged: false } desired, Confirmation: { } request }
-            ? TokenOf(desired, request)
-            : null;
+    /// <summary>Returns the confirmations that workers wait for, except for changes that must not proceed.</summary>
+    public static IEnumerable<PlatformEvent.ChangeConfirmed> FindAwaited(
+        Revision revision,
+        Plan plan,
+        ObservedState observed
+    )
+    {
+        foreach (var change in plan.Changes.Where(change => change.Blocked is null))
+        {
+            if (change is { Desired: { IsUnmanaged: false } desired, Confirmation: { } request })
+                yield return new(change.Key, TokenOf(desired, request));
 
-    /// <summary>
-    /// Reads the request from a live cluster. A plan omits it until the manifest is applied, and has no change at all
-    /// while only a dynamic setting differs that the reconciler has not observed.
-    /// </summary>
-    /// <inheritdoc cref="TokenOf(Change)" path="/returns"/>
-    public static string? TokenOf(KubeObject live, Revision revision, Plan plan) =>
-        RequestOf(live) is { } request
-        && FindDesired(ResourceKinds.ResourceOf(live.Key), revision, plan) is { } desired
-        && !plan.Changes.Any(other =>
-            other.Key == desired.Key
-            && other is ({ Blocked: not null, IsInProgress: false } or { NeededApproval: not null })
-        )
-            ? TokenOf(desired, request)
-            : null;
+            // A plan omits the request of a deletion.
+            if (
+                change.Operation == ChangeOperation.Delete
+                && observed.Find(ResourceKinds.ObjectOf(change.Key)) is { } live
+                && RequestOf(live) is { } deletion
+                && !KeptObjects.IsKept(change)
+            )
+                yield return new(change.Key, TokenOfDeletion(change.Key, deletion));
+        }
 
-    /// <summary>Reads the request from the live resource of a deletion, which a plan omits too.</summary>
-    /// <inheritdoc cref="TokenOf(Change)" path="/returns"/>
-    public static string? TokenOfDeletion(Change deletion, KubeObject? live) =>
-        deletion.Blocked is null && live is not null && RequestOf(live) is { } request && !KeptObjects.IsKept(deletion)
-            ? TokenOfDeletion(deletion.Key, request)
-            : null;
+        // A plan omits the request of a cluster until its manifest is applied, and has no change at all while only a
+        // dynamic setting differs that the reconciler has not observed.
+        var servers = ResourceKinds.All.Where(kind => !Dependencies.IsAppliedInParent(kind.Name));
+        foreach (var live in servers.SelectMany(kind => observed.OfType(kind.Type).Values))
+        {
+            if (
+                RequestOf(live) is { } request
+                && FindDesired(ResourceKinds.ResourceOf(live.Key), revision, plan) is { } desired
+                && !plan.Changes.Any(other =>
+                    other.Key == desired.Key
+                    && other is ({ Blocked: not null, IsInProgress: false } or { NeededApproval: not null })
+                )
+            )
+                yield return new(desired.Key, TokenOf(desired, request));
+        }
+    }
 
     /// <summary>Returns whether a source has a status. The configured repository needs its ConfigMap.</summary>
     public static bool IsSupportedBy(ResourceKey source, ObservedState observed) =>

@@ -1,6 +1,5 @@
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Loop;
 
 namespace GitOpsKafka.Reconciler.Sources;
@@ -22,24 +21,9 @@ internal sealed class UpdateConfirmer(bool answersWithEvents)
     {
         if (planned is null)
             return [];
-        var parentTokens =
-            from kind in ResourceKinds.All
-            where !Dependencies.IsAppliedInParent(kind.Name)
-            from live in observed.OfType(kind.Type).Values
-            select ToAnswer(
-                ResourceKinds.ResourceOf(live.Key),
-                UpdateConfirmation.TokenOf(live, planned.Revision, planned.Plan)
-            );
-        var deletionTokens =
-            from change in planned.Plan.Changes
-            where change.Operation == ChangeOperation.Delete
-            let live = observed.Find(ResourceKinds.ObjectOf(change.Key))
-            select ToAnswer(change.Key, UpdateConfirmation.TokenOfDeletion(change, live));
-        _requiredPolls = planned
-            .Plan.Changes.Select(change => ToAnswer(change.Key, UpdateConfirmation.TokenOf(change)))
-            .Concat(parentTokens)
-            .Concat(deletionTokens)
-            .OfType<PlatformEvent.ChangeConfirmed>()
+        _requiredPolls = UpdateConfirmation
+            .FindAwaited(planned.Revision, planned.Plan, observed)
+            .Where(answer => UpdateConfirmation.NeedsEvent(answer.Token) == answersWithEvents)
             .Distinct()
             .ToDictionary(
                 answer => answer,
@@ -52,9 +36,4 @@ internal sealed class UpdateConfirmer(bool answersWithEvents)
             return [];
         return [.. _requiredPolls.Where(entry => entry.Value <= completed).Select(entry => entry.Key)];
     }
-
-    private PlatformEvent.ChangeConfirmed? ToAnswer(ResourceKey key, string? token) =>
-        token is not null && UpdateConfirmation.NeedsEvent(token) == answersWithEvents
-            ? new PlatformEvent.ChangeConfirmed(key, token)
-            : null;
 }
