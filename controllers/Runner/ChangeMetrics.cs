@@ -29,14 +29,7 @@ internal sealed class ChangeMetrics
 
     public void Record(ResourceKey resource, Outcome outcome, TimeSpan elapsed)
     {
-        var label = outcome switch
-        {
-            Outcome.Applied => "applied",
-            Outcome.Unchanged => "unchanged",
-            Outcome.Superseded => "superseded",
-            _ => "failed",
-        };
-        _counts.AddOrUpdate((resource.Kind, label), 1, (_, count) => count + 1);
+        _counts.AddOrUpdate((resource.Kind, outcome.Name), 1, (_, count) => count + 1);
         if (outcome is Outcome.Applied)
             _duration.Record(elapsed.TotalSeconds, new KeyValuePair<string, object?>("kind", resource.Kind));
     }

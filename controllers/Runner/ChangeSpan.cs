@@ -24,7 +24,7 @@ internal static class ChangeSpan
     public static void SetOutcome(Outcome outcome)
     {
         var span = Activity.Current;
-        span?.SetTag("gitopskafka.change.outcome", outcome.GetType().Name.ToLowerInvariant());
+        span?.SetTag("gitopskafka.change.outcome", outcome.Name);
         if (outcome is Outcome.Failed failed)
             span?.Fail(failed.Reason);
     }

@@ -14,38 +14,30 @@ internal sealed class LoopStatusWriter(StatusWriter writer, TimeProvider time, I
     /// event for the newer version starts another pass.
     /// </summary>
     /// <param name="status">The status, which is serialized as its runtime type.</param>
-    /// <returns>False if the API server did not accept the status.</returns>
-    public Task<bool> TryWriteIfUnchangedAsync(KubeObject live, object status, CancellationToken cancellationToken) =>
+    public Task TryWriteIfUnchangedAsync(KubeObject live, object status, CancellationToken cancellationToken) =>
         TryAsync(live, () => writer.WriteIfUnchangedAsync(live, status, cancellationToken));
 
     /// <summary>
     /// Derives the status again if the resource has changed, so that it keeps what a change has recorded.
     /// </summary>
-    /// <returns>False if the API server did not accept the status.</returns>
-    public Task<bool> TryUpdateAsync<T>(
-        KubeObject live,
-        Func<KubeObject, T> status,
-        CancellationToken cancellationToken
-    )
+    public Task TryUpdateAsync<T>(KubeObject live, Func<KubeObject, T> status, CancellationToken cancellationToken)
     {
         var resource = new TrackedResource(live.Key);
         resource.Confirm(live);
         return TryAsync(live, () => writer.WriteAsync(resource, status, cancellationToken));
     }
 
-    private async Task<bool> TryAsync(KubeObject live, Func<Task> write)
+    private async Task TryAsync(KubeObject live, Func<Task> write)
     {
         try
         {
             await write();
             _failures.Clear(live);
-            return true;
         }
         catch (KubernetesApiException exception)
         {
             if (_failures.IsNew(live, exception.Message))
                 logger.StatusUpdateFailed(exception, live.ToString());
-            return false;
         }
     }
 }

@@ -10,27 +10,20 @@ namespace GitOpsKafka.Controllers.Runner;
 /// Reports in the status of a resource that its parent does not exist or is being deleted. No change reports that,
 /// because the resource itself has not changed.
 /// </summary>
-internal sealed class MissingParentLoop : ControlLoop
+internal sealed class MissingParentLoop(KindControllers controllers, StatusWriter status) : ControlLoop
 {
-    private readonly Dictionary<ResourceType, DependentController> _controllers;
-    private readonly StatusWriter _status;
+    private readonly Dictionary<ResourceType, DependentController> _controllers = controllers
+        .All.OfType<DependentController>()
+        .ToDictionary(controller => ResourceKinds.Get(controller.Kind).Type);
 
-    public MissingParentLoop(KindControllers controllers, StatusWriter status)
-    {
-        _status = status;
-        _controllers = controllers
-            .All.OfType<DependentController>()
-            .ToDictionary(controller => ResourceKinds.Get(controller.Kind).Type);
-        Settings = new("update the status of", [.. _controllers.Keys])
+    public override LoopSettings Settings =>
+        field ??= new("update the status of", [.. _controllers.Keys])
         {
             RunsOnEveryWorker = true,
             ParentTrigger = ParentTrigger.Deletion,
             Debounce = StatusLoop.DebounceDelay,
             IsSequential = true,
         };
-    }
-
-    public override LoopSettings Settings { get; }
 
     public override bool Selects(KubeObject live, ObservedState observed) =>
         MissingParent.HealthOf(live, observed) is not null;
@@ -38,8 +31,8 @@ internal sealed class MissingParentLoop : ControlLoop
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
         // The parent may have been created since, and a change may have reported the resource as ready.
-        if (_controllers[item.Live.Key.Type].StatusWithoutParent(item.Live, item.Observed, _status.Now) is { } desired)
-            await _status.WriteIfUnchangedAsync(item.Live, desired, cancellationToken);
+        if (_controllers[item.Live.Key.Type].StatusWithoutParent(item.Live, item.Observed, status.Now) is { } desired)
+            await status.WriteIfUnchangedAsync(item.Live, desired, cancellationToken);
         return LoopResult.Done;
     }
 }

@@ -9,6 +9,9 @@ internal abstract record Outcome
 {
     private Outcome() { }
 
+    /// <summary>The name in metrics and traces, such as <c>applied</c>.</summary>
+    public string Name => GetType().Name.ToLowerInvariant();
+
     /// <summary>What the canary measured during the change; null if it completed no probe.</summary>
     public ClientImpactData? Clients { get; init; }
 
