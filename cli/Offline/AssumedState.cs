@@ -69,13 +69,17 @@ internal sealed class AssumedState
 
     private void AddResource(KindDefinition kind, DesiredResource desired, bool usesServer)
     {
-        var manifest = new ResourceDifference(desired, _revision.Commit, null, []).ApplyEffect("").Desired;
+        var manifest = new ResourceDifference(desired, _revision.Commit, null, []).ApplyEffect().Desired;
         var applied = usesServer ? Apply(manifest) : manifest;
         var parent = kind.ParentOf(desired.Value) is { } key ? _revision.Resources.GetValueOrDefault(key) : null;
         var status = kind.AssumeStatus(new AssumedResource(desired.Value, UidOf(applied), parent?.Value));
         var json = JsonSerializer.SerializeToNode(status, ResourceJson.Options)?.AsObject() ?? [];
         json["observedGeneration"] = 1;
         json["commit"] = _revision.Commit.Sha;
+        json[AppliedManifest.Field] = JsonSerializer.SerializeToNode(
+            AppliedManifest.For(applied),
+            ResourceJson.Options
+        );
         // A Ready external server would be evidence that it matches the manifests, which Git cannot show.
         if (desired.Value is not IExternalServer)
             json["conditions"] = ReadyConditions();

@@ -79,15 +79,8 @@ internal sealed class ResourceApplier(IKubernetesApi kubernetes, ObjectWriter wr
 
     private async Task WriteAsync(ChangeRun run, Effect.ApplyObject effect, CancellationToken cancellationToken)
     {
-        var isOnlyMoved = ResourceWrite.IsOnlyMoved(
-            run.Desired,
-            run.Request.Cause.ActiveCommit,
-            run.Resource.ToObservedState()
-        );
         run.Resource.Confirm(await writer.ApplyAsync(effect, cancellationToken));
-        // A move must not count as progress, because the change would then revert drift that is only reported.
-        if (!isOnlyMoved)
-            run.Record(effect);
+        run.Record(effect);
     }
 
     private static Outcome.Superseded? FindSuperseded(ChangeRun run, ObservedState observed) =>
@@ -107,5 +100,5 @@ internal sealed class ResourceApplier(IKubernetesApi kubernetes, ObjectWriter wr
         && PlanWrite(run, observed) is not null;
 
     private static Effect.ApplyObject? PlanWrite(ChangeRun run, ObservedState observed) =>
-        ResourceWrite.Plan(run.Desired, run.Request.Cause.ActiveCommit, observed, run.Request.ChangeId);
+        ResourceWrite.Plan(run.Desired, run.Request.Cause.ActiveCommit, observed);
 }

@@ -52,12 +52,7 @@ internal sealed record ResourceDifference(
             ? ObservedDeletion is { } deletion && deletion.SourceLabel == Commit.SourceLabel && deletion.Had(Desired)
             : Live.Annotation(MetadataKeys.DesiredHash) == Desired.Hash;
 
-    /// <summary>Whether a worker's request names another file than the live resource records.</summary>
-    public bool IsMoved => Desired.File is { } file && Live is not null && ManifestOrigin.IsOutdated(Live, file);
-
-    public bool MustApply => IsMoved || HasOtherContent;
-
-    public bool HasOtherContent =>
+    public bool MustApply =>
         Live is null
         || !IsManifestApplied
         || (
@@ -175,7 +170,7 @@ internal sealed record ResourceDifference(
             Desired,
             Desired.Manifest.Json,
             deltas,
-            [.. MustApply ? [ApplyEffect(id)] : Enumerable.Empty<Effect>(), .. effects],
+            [.. MustApply ? [ApplyEffect()] : Enumerable.Empty<Effect>(), .. effects],
             blocked
         );
     }
@@ -187,15 +182,15 @@ internal sealed record ResourceDifference(
     private bool IsNew => Live is null || (Desired.IsUnmanaged && Live.Annotation(MetadataKeys.DesiredHash) is null);
 
     /// <summary>Returns the effect that applies the resource itself.</summary>
-    public Effect.ApplyObject ApplyEffect(string changeId) =>
+    public Effect.ApplyObject ApplyEffect() =>
         Desired.IsUnmanaged
-            ? UnmanagedResources.ApplyMetadata(Desired, Live!, changeId, Deltas)
-            : new Effect.ApplyObject(WithProvenance(changeId), Live is not null, Deltas) { Live = Live };
+            ? UnmanagedResources.ApplyMetadata(Desired, Live!, Deltas)
+            : new Effect.ApplyObject(WithProvenance(), Live is not null, Deltas) { Live = Live };
 
     /// <summary>
     /// Returns the object to apply: the manifest with the label and annotations that record its origin.
     /// </summary>
-    private KubeObject WithProvenance(string changeId)
+    private KubeObject WithProvenance()
     {
         var json = Autoscaling.KeepReplicas(Desired, Live).ToNode();
         var metadata = json["metadata"]!.AsObject();
@@ -208,21 +203,10 @@ internal sealed record ResourceDifference(
         annotations[MetadataKeys.DesiredHash] = Desired.Hash;
         annotations[MetadataKeys.Commit] = Commit.Sha;
         annotations[MetadataKeys.Sequence] = Commit.Sequence.ToString();
-        annotations[MetadataKeys.Change] = changeId;
-        if (ChangedIn is { } sha && sha != Commit.Sha)
-            annotations[MetadataKeys.ChangedIn] = sha;
-        if (Desired.File is { } file)
-            annotations[MetadataKeys.File] = new ManifestOrigin(Commit.Repository, Commit.Branch, file).ToString();
         if (TakenFrom is { } previousOwner)
             annotations[MetadataKeys.TakenFrom] = previousOwner;
         return KubeObject.Of(Desired.Applied.Key.Type, json);
     }
-
-    /// <summary>Reverting drift applies the same manifest again, so it keeps the commit that changed it.</summary>
-    private string? ChangedIn =>
-        Live is not null && IsManifestApplied && Live.Label(MetadataKeys.Source) == Commit.SourceLabel
-            ? MetadataKeys.LastChangeOf(Live)
-            : Desired.ChangedIn;
 
     private string? TakenFrom =>
         Live?.Label(MetadataKeys.Source) is not { } sourceLabel ? null

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>
@@ -10,26 +8,15 @@ public static class ResourceWrite
 {
     /// <summary>Returns whether the live resource has a manifest, without any drift.</summary>
     public static bool IsApplied(DesiredResource desired, Commit commit, ObservedState observed) =>
-        !ResourceDifference.Of(desired, commit, observed).HasOtherContent;
+        !ResourceDifference.Of(desired, commit, observed).MustApply;
 
-    /// <summary>Returns whether a write would only record the new file of the manifest.</summary>
-    public static bool IsOnlyMoved(DesiredResource desired, Commit commit, ObservedState observed) =>
-        observed.Find(desired.Manifest.Key)?.Annotation(MetadataKeys.DesiredHash) == desired.Hash
-        && ResourceDifference.Of(desired, commit, observed) is { IsMoved: true, HasOtherContent: false };
-
-    /// <param name="changeId">The id of the change that is being continued.</param>
     /// <returns>Null if the live resource is up to date or must not be written.</returns>
-    public static Effect.ApplyObject? Plan(
-        DesiredResource desired,
-        Commit commit,
-        ObservedState observed,
-        string changeId
-    )
+    public static Effect.ApplyObject? Plan(DesiredResource desired, Commit commit, ObservedState observed)
     {
         var difference = ResourceDifference.Of(desired, commit, observed);
         var isDeleted = difference.Live is { IsTerminating: true } || (desired.IsUnmanaged && difference.Live is null);
         if (isDeleted || difference.IsOwnedByOtherSource || !difference.MustApply)
             return null;
-        return difference.ApplyEffect(changeId);
+        return difference.ApplyEffect();
     }
 }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Platform.Resources;
 
@@ -21,7 +20,9 @@ public static class MetadataKeys
     /// <summary>The field manager of the condition that reports a rejected manifest.</summary>
     public const string RejectionManager = "gitopskafka-rejections";
 
-    /// <summary>The field manager of <c>status.accepted</c> when no other part of the status changes.</summary>
+    /// <summary>
+    /// The field manager of <c>status.accepted</c> and <c>status.lastApplied</c> if only they change.
+    /// </summary>
     public const string AcceptanceManager = "gitopskafka-acceptance";
 
     /// <summary>The field manager of the merge patches of the worker and the webhook.</summary>
@@ -30,7 +31,10 @@ public static class MetadataKeys
     /// <summary>The field manager of requests from the CLI. The audit log records it as the requester.</summary>
     public const string CliManager = "gitopskafka-cli";
 
-    /// <summary>The field manager for the GitSource and the namespace label of a Helm release.</summary>
+    /// <summary>
+    /// The field manager for the GitSource and the namespace label of a Helm release, and for the
+    /// <see cref="DefaultsRecord"/>.
+    /// </summary>
     public const string SetupManager = "gitopskafka-setup";
 
     /// <summary>The field manager of the objects that the CLI installs.</summary>
@@ -61,25 +65,10 @@ public static class MetadataKeys
     public const string Commit = Prefix + "commit";
 
     /// <summary>
-    /// The annotation with the SHA of the commit that last changed the manifest. It is absent if that is the commit in
-    /// <see cref="Commit"/>.
-    /// </summary>
-    public const string ChangedIn = Prefix + "changed-in";
-
-    /// <summary>The annotation with the repository, the branch and the file of the last applied manifest.</summary>
-    public const string File = Prefix + "file";
-
-    /// <summary>
     /// The annotation with the sequence number of the last applied commit. A worker drops events that are strictly
     /// older.
     /// </summary>
     public const string Sequence = Prefix + "sequence";
-
-    /// <summary>
-    /// The annotation with the ID of the last applied change. It distinguishes a change that was applied before a crash
-    /// from a change that had nothing to do.
-    /// </summary>
-    public const string Change = Prefix + "change";
 
     /// <summary>
     /// The annotation with the last applied spec, as JSON, of a resource that is not managed by Git. It shows which
@@ -99,10 +88,20 @@ public static class MetadataKeys
     public const string DeleteAt = Prefix + "delete-at";
 
     /// <summary>
-    /// The label and annotations that record where an object came from. They are not part of the desired state.
+    /// The label and annotations that record where an object came from. They are not part of the desired state. Stored
+    /// resources can also have those whose values are now in <see cref="Planning.AppliedManifest"/>.
     /// </summary>
     public static ImmutableArray<string> Provenance { get; } =
-    [Source, TakenFrom, DesiredHash, Commit, ChangedIn, File, Sequence, Change, AppliedSpec, DeleteAt];
+    [
+        Source,
+        TakenFrom,
+        DesiredHash,
+        Commit,
+        Sequence,
+        AppliedSpec,
+        DeleteAt,
+        .. new[] { "change", "changed-in", "file" }.Select(name => Prefix + name),
+    ];
 
     /// <summary>
     /// The annotation that requests one rebalance of a live KafkaCluster: <c>all</c>, <c>drain=3</c> or
@@ -201,9 +200,6 @@ public static class MetadataKeys
         manager is not (null or SetupManager or InstallManager)
         && (manager == FieldManager || manager.StartsWith($"{FieldManager}-", StringComparison.Ordinal))
         && !manager.StartsWith(CliManager, StringComparison.Ordinal);
-
-    /// <summary>Returns the SHA of the commit that last changed a live resource; null if no commit has.</summary>
-    public static string? LastChangeOf(KubeObject live) => live.Annotation(ChangedIn) ?? live.Annotation(Commit);
 
     /// <summary>
     /// Returns the value of the <see cref="Source"/> label for a source: its name, such as <c>platform</c>, in the

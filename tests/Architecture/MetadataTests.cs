@@ -25,10 +25,9 @@ public sealed partial class MetadataTests
     private static readonly string[] InternalAnnotations =
     [
         // They describe the manifest of a resource, and a status cannot change in the same write.
-        .. Keys("applied-spec change changed-in commit desired-hash file sequence taken-from"),
-        "setup.gitopskafka.io/defaults-hash",
+        .. Keys("applied-spec commit desired-hash sequence taken-from"),
         // Only the webhook knows the user, and it can change only the object in the request.
-        .. Keys("approved-by canceled-by"),
+        .. Keys("approved-by"),
         // It must survive a restore of a cluster without its status, because it says which ports the nodes use.
         .. Keys("security"),
         // They change in the same write as the credential or the CA in a Secret.
@@ -42,8 +41,6 @@ public sealed partial class MetadataTests
         .. Keys("cluster-id retained-config"),
         // They change in the same write as a generated object, and keep what the spec no longer has or never had.
         .. Keys("admission-mutations detached-pods migration pool-spec removed-volumes"),
-        // It passes a push between processes, on a Lease, which has no status.
-        "hooks.gitopskafka.io/push",
     ];
 
     private static readonly string[] OtherKeys =

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
+using GitOpsKafka.Controllers.Migrations;
 using GitOpsKafka.Controllers.Migrations.Clusters;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -191,6 +192,43 @@ public sealed class UpgradeTests
         var (before, after) = (Contents(recorded, gainsAddresses), Contents(objects, gainsAddresses));
         Assert.True(before.SequenceEqual(after), string.Join('\n', before.Except(after).Concat(after.Except(before))));
         await platform.WaitAsync(() => Task.FromResult(string.Join('\n', FindLeasesNotRenewed(recorded, platform))));
+        await platform.WaitAsync(() => Task.FromResult(string.Join('\n', FindUnconvertedOrigins(platform))));
+    }
+
+    [Theory]
+    [MemberData(nameof(Release.Names), MemberType = typeof(Release))]
+    public void Origin_annotations_are_converted_to_a_record_of_the_live_manifest(string name)
+    {
+        var resources = new Release(name)
+            .ReadObjects()
+            .Where(live => live.Annotation("gitopskafka.io/change") is not null)
+            .ToList();
+
+        Assert.NotEmpty(resources);
+        Assert.All(resources, live =>
+        {
+            var record = Assert.IsType<AppliedManifest>(OriginAnnotations.Convert(live));
+            Assert.True(record.Describes(live));
+            Assert.Equal(live.Annotation("gitopskafka.io/change"), record.ChangeId);
+            Assert.Equal(
+                live.Annotation("gitopskafka.io/changed-in") ?? live.Annotation(MetadataKeys.Commit) ?? "",
+                record.ChangedIn
+            );
+            Assert.Equal(
+                live.Annotation("gitopskafka.io/file") ?? "",
+                $"{record.Repository} {record.Branch} {record.File}".Trim()
+            );
+        });
+    }
+
+    [Fact]
+    public void Hash_of_the_applied_defaults_is_read_from_its_annotation()
+    {
+        var cluster = new Release("523cb95e")
+            .ReadObjects()
+            .Single(live => live.Key is { Type.Kind: KafkaCluster.KindName, Name: "gitopskafka-events" });
+
+        Assert.Matches("^[0-9a-f]{64}$", OriginAnnotations.DefaultsHashOf(cluster));
     }
 
     [Theory]
@@ -218,6 +256,12 @@ public sealed class UpgradeTests
         json["status"]![ManagedQuotas.Field] = JsonSerializer.SerializeToNode(quotas, ResourceJson.Options);
         return KubeObject.Of(live.Key.Type, json);
     }
+
+    private static IEnumerable<ObjectKey> FindUnconvertedOrigins(ReleasePlatform platform) =>
+        from live in platform.Objects
+        where live is { Key.Type.Group: ResourceKinds.Group, IsTerminating: false }
+        where OriginAnnotations.Convert(live) is not null
+        select live.Key;
 
     /// <summary>If a release used other Leases, an old and a new pod would both lead during the upgrade.</summary>
     private static IEnumerable<string> FindLeasesNotRenewed(

@@ -20,7 +20,6 @@ internal static class AnnotationsPage
         ],
         ["gitopskafka.io/cancel", "KafkaOperation", "`true` cancels an operation."],
         ["gitopskafka.io/approved-by", "Resource, KafkaOperation", "The webhook records the approval and its user."],
-        ["gitopskafka.io/canceled-by", "KafkaOperation", "The webhook records the user who cancels the operation."],
         [
             "gitopskafka.io/cascade",
             "A resource that others refer to",
@@ -158,17 +157,6 @@ internal static class AnnotationsPage
             "On a trust Secret, the time at which a CA was last added. On a Secret with node certificates, "
                 + "the time at which the trusted cluster CAs last changed.",
         ],
-        ["gitopskafka.io/change", "Resource", "The id of the last applied change."],
-        [
-            "gitopskafka.io/file",
-            "Resource",
-            "The repository, branch and file of the last applied manifest, separated by spaces.",
-        ],
-        [
-            "gitopskafka.io/changed-in",
-            "Resource",
-            "The commit that last changed the manifest, if it is not the last applied commit.",
-        ],
         ["gitopskafka.io/cluster-id", "PVC of a controller", "The ID of a cluster that has migrated from ZooKeeper."],
         [
             "gitopskafka.io/migration",
@@ -265,13 +253,16 @@ internal static class AnnotationsPage
             "gitopskafka",
             "Resources from Git, generated objects, Leases, and the reclaim policy that a cluster gives its PersistentVolumes.",
         ],
-        ["gitopskafka-acceptance", "The field `status.accepted`, when no other part of the status changes."],
+        ["gitopskafka-acceptance", "The fields `status.accepted` and `status.lastApplied`, when they alone change."],
         ["gitopskafka-blocks", "The condition `Blocked` and the fields `status.removal` and `status.approval`."],
         ["gitopskafka-cli", "The annotations that a command sets, such as an approval or a suspension."],
         ["gitopskafka-hand-applied", "The metadata that GitOpsKafka adds to resources that are not managed by Git."],
         ["gitopskafka-install", "The objects that `gitopskafka bootstrap` and `gitopskafka install` apply."],
         ["gitopskafka-rejections", "The condition `ApplyHealthy`."],
-        ["gitopskafka-setup", "The GitSource of a Helm release, and the label on its namespace."],
+        [
+            "gitopskafka-setup",
+            "The GitSource of a Helm release, the label on its namespace, and `status.appliedDefaults`.",
+        ],
         ["gitopskafka-status", "The status of resources."],
         [
             "gitopskafka-worker",
@@ -313,10 +304,6 @@ internal static class AnnotationsPage
                 + "[only from workers and administrators](../guides/tenants.md#who-is-trusted)."
         );
         page.AddTable(["Annotation", "Object", "Description"], Records.Select(Row));
-        page.Add(
-            "`setup.gitopskafka.io/defaults-hash` identifies the input from which a worker created a resource "
-                + "of the installation. `hooks.gitopskafka.io/push` on a Lease passes a push to the leading reconciler."
-        );
         page.Add("## Labels");
         page.AddTable(["Label", "Object", "Description"], Labels.Select(Row));
         page.Add(
