@@ -1,11 +1,9 @@
 using System.CommandLine;
-using System.Text.Json.Serialization;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Verification;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Cli.Backups;
 
@@ -92,7 +90,18 @@ internal static class BackupVerifyCommand
 
     private static void Write(CliConsole console, VerificationReport report, SourceComparison? source, string format)
     {
-        console.WriteResult(format, Document.Of(report) with { Cluster = source?.ToDocument() }, () =>
+        var document = new
+        {
+            intact = report.IsIntact,
+            checkpoints = report.Checkpoints,
+            packs = report.Packs,
+            bytes = report.Bytes,
+            records = report.Records,
+            findings = report.Findings,
+            missing = report.Missing,
+            cluster = source?.ToDocument(),
+        };
+        console.WriteResult(format, document, () =>
             report
                 .Findings.Select(BackupLines.Finding)
                 .Concat(MissingLines.Table(report.Missing ?? []))
@@ -103,30 +112,5 @@ internal static class BackupVerifyCommand
             console.Note("the last stored recovery point of each topic can still be restored completely");
         if (source is not null)
             console.Note(source.Summary());
-    }
-
-    private sealed record Document(
-        bool Intact,
-        int Checkpoints,
-        int Packs,
-        long Bytes,
-        long? Records,
-        IReadOnlyList<BackupFinding> Findings,
-        IReadOnlyList<MissingRange>? Missing
-    )
-    {
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-        public SourceComparison.Document? Cluster { get; init; }
-
-        public static Document Of(VerificationReport report) =>
-            new(
-                report.IsIntact,
-                report.Checkpoints,
-                report.Packs,
-                report.Bytes,
-                report.Records,
-                report.Findings,
-                report.Missing
-            );
     }
 }

@@ -66,41 +66,22 @@ internal sealed class SourceComparison(long checkpoint, ComparisonReport report)
         );
     }
 
-    public Document ToDocument() =>
-        new(
-            report.IsMatch,
+    public object ToDocument() =>
+        new
+        {
+            matches = report.IsMatch,
             checkpoint,
-            report.EqualRecords,
-            report.CompactedRecords,
-            [.. report.Findings.Select(ListedRange.Of)]
-        );
-
-    internal sealed record Document(
-        bool Matches,
-        long Checkpoint,
-        long EqualRecords,
-        long CompactedRecords,
-        IReadOnlyList<ListedRange> Ranges
-    );
-
-    /// <param name="ToOffset">The offset after the last affected one.</param>
-    internal sealed record ListedRange(
-        string Topic,
-        int Partition,
-        long FromOffset,
-        long ToOffset,
-        string Problem,
-        string? Cause
-    )
-    {
-        public static ListedRange Of(RangeFinding range) =>
-            new(
-                range.Topic,
-                range.History.Partition,
-                range.FromOffset,
-                range.ToOffset,
-                $"{range.Problem}",
-                range.Cause
-            );
-    }
+            equalRecords = report.EqualRecords,
+            compactedRecords = report.CompactedRecords,
+            ranges = report.Findings.Select(range => new
+            {
+                topic = range.Topic,
+                partition = range.History.Partition,
+                fromOffset = range.FromOffset,
+                // The offset after the last affected one.
+                toOffset = range.ToOffset,
+                problem = $"{range.Problem}",
+                cause = range.Cause,
+            }),
+        };
 }

@@ -69,8 +69,8 @@ internal static class AuditFollowCommand
         else
             console.WriteData(
                 format == "json"
-                    ? DocumentSerializer.JsonLine(ChangeDocument.Entry.Of(entry))
-                    : "---\n" + DocumentSerializer.Yaml(ChangeDocument.Entry.Of(entry))
+                    ? DocumentSerializer.JsonLine(ChangeDocument.OfEvent(entry))
+                    : "---\n" + DocumentSerializer.Yaml(ChangeDocument.OfEvent(entry))
             );
         console.Output.Flush();
     }

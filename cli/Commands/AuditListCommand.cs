@@ -96,7 +96,7 @@ internal static class AuditListCommand
 
     private static IEnumerable<object> ToDocuments(List<ChangeSummary> changes, List<RejectionSummary> rejections) =>
         changes
-            .Select(change => (change.Time, Document: (object)ChangeDocument.Of(change)))
+            .Select(change => (change.Time, Document: ChangeDocument.Of(change)))
             .Concat(rejections.Select(rejection => (rejection.Time, Document: (object)rejection)))
             .OrderBy(entry => entry.Time)
             .Select(entry => entry.Document);

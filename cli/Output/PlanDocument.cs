@@ -1,9 +1,7 @@
 using GitOpsKafka.Cli.Backups;
-using GitOpsKafka.Observers;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.FollowUps;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Output;
 
@@ -11,143 +9,90 @@ namespace GitOpsKafka.Cli.Output;
 /// The JSON and YAML form of a plan. The property names are a stable interface. Values that may be secrets are
 /// redacted.
 /// </summary>
-internal sealed record PlanDocument(
-    string PlanId,
-    ResourceKey Source,
-    string Commit,
-    string Summary,
-    IEnumerable<PlanDocument.Entry> Changes
-)
+internal static class PlanDocument
 {
-    /// <summary>How many documents belong to other tools.</summary>
-    public int Skipped { get; init; }
-
-    /// <summary>What limits the plan as a whole, such as a source that is not installed.</summary>
-    public IReadOnlyList<string> Notes { get; init; } = [];
-
-    public IEnumerable<OutstandingEntry> Outstanding { get; init; } = [];
-
-    /// <summary>The further writes that the worker makes if they are needed.</summary>
-    public IEnumerable<FollowUpEntry> FollowUps { get; init; } = [];
-
-    /// <summary>What the admission webhook will deny.</summary>
-    public IReadOnlyList<string> Denials { get; init; } = [];
-
-    /// <summary>What Kafka, a registry or Kafka Connect will reject.</summary>
-    public IReadOnlyList<string> Rejections { get; init; } = [];
-
-    /// <summary>The warnings of the rules for the resources that the plan changes.</summary>
-    public IReadOnlyList<string> Warnings { get; init; } = [];
-
-    /// <summary>The servers whose query failed, each with the cause.</summary>
-    public IReadOnlyList<string> Unknown { get; init; } = [];
-
-    /// <summary>The risks and the rejections that the plan cannot rule out without the response of a server.</summary>
-    public IReadOnlyList<string> Unchecked { get; init; } = [];
-
-    public static PlanDocument Of(Plan plan, Revision revision, PlanBackups backups, PlanNotices notices) =>
-        new(
-            plan.Id,
-            revision.Commit.Source,
-            revision.Commit.Sha,
-            notices.Summarize(plan),
-            plan.Changes.Select(change =>
-                Entry.Of(change, backups) with
-                {
-                    Records = notices.RecordsOf(change),
-                    Validation = notices.ValidationOf(change),
-                    Note = notices.RemarkOf(change),
-                }
-            )
-        )
+    public static object Of(Plan plan, Revision revision, PlanBackups backups, PlanNotices notices) =>
+        new
         {
-            Skipped = revision.Skipped,
-            Notes = notices.Notes,
-            Denials = notices.Denials,
-            Rejections = [.. notices.Rejections.Select(rejection => rejection.Text)],
-            Warnings = notices.Warnings,
-            Unknown = notices.Unknown,
-            Unchecked = notices.Unchecked,
-            Outstanding = plan.Outstanding.Select(OutstandingEntry.Of),
-            FollowUps = notices.FollowUps.Select(FollowUpEntry.Of),
+            planId = plan.Id,
+            source = revision.Commit.Source,
+            commit = revision.Commit.Sha,
+            summary = notices.Summarize(plan),
+            changes = plan.Changes.Select(change => OfChange(change, backups, notices)),
+            // How many documents belong to other tools.
+            skipped = revision.Skipped,
+            // What limits the plan as a whole, such as a source that is not installed.
+            notes = notices.Notes,
+            // The earlier changes that are not complete.
+            outstanding = plan.Outstanding.Select(work => new
+            {
+                resource = work.Key,
+                state = work.State,
+                reason = work.Reason,
+                message = work.Message,
+                effects = work.Effects.Select(OfEffect),
+            }),
+            // The further writes that the worker makes if they are needed.
+            followUps = notices.FollowUps.Select(followUp => new
+            {
+                resource = followUp.Resource,
+                action = followUp.Action,
+                summary = followUp.Summary,
+                // The Kubernetes objects; empty if their names are unknown, and for a write to a server.
+                objects = followUp.Objects.Select(key => $"{key}"),
+            }),
+            // What the admission webhook will deny.
+            denials = notices.Denials,
+            // What Kafka, a registry or Kafka Connect will reject.
+            rejections = notices.Rejections.Select(rejection => rejection.Text),
+            // The warnings of the rules for the resources that the plan changes.
+            warnings = notices.Warnings,
+            // The servers whose query failed, each with the cause.
+            unknown = notices.Unknown,
+            // The risks and the rejections that the plan cannot rule out without the response of a server.
+            @unchecked = notices.Unchecked,
         };
 
-    /// <param name="Objects">The Kubernetes objects; empty if their names are unknown, and for a write to a server.</param>
-    internal sealed record FollowUpEntry(
-        ResourceKey Resource,
-        FollowUpAction Action,
-        string Summary,
-        IEnumerable<string> Objects
-    )
+    private static object OfChange(Change change, PlanBackups backups, PlanNotices notices) =>
+        new
+        {
+            changeId = change.Id,
+            resource = change.Key,
+            operation = change.Operation,
+            risk = change.Risk,
+            location = change.Desired is { Location.Length: > 0 } desired ? desired.Location : null,
+            // The field managers that caused the drift; null if the change has another cause.
+            managers = (change.Cause as Cause.FromDrift)?.Managers,
+            deltas = change.Deltas.Select(Redaction.Of),
+            effects = change.Effects.Select(OfEffect),
+            blocked = change.Blocked,
+            // Each risk with its cause, in increasing order of severity; null for a safe change.
+            risks = change.Hazards.Any() ? change.Hazards : null,
+            // The settings that let Kafka delete records sooner; null if there are none.
+            dataLoss = change.DataLoss,
+            // The records that the change can destroy; null unless Kafka has counted them.
+            records = notices.RecordsOf(change),
+            // Whether the change is "rejected" by its server or "unchecked"; otherwise null.
+            validation = notices.ValidationOf(change),
+            // A consequence of the change that its effects do not show; null if there is none.
+            note = notices.RemarkOf(change),
+            // The backup of each topic that the change deletes; null if it deletes none.
+            backups = backups.CoverageOf(change),
+            // What the change would restore; null unless it creates a restore.
+            restore = backups.PreviewOf(change),
+        };
+
+    private static object OfEffect(Effect effect)
     {
-        public static FollowUpEntry Of(FollowUp followUp) =>
-            new(followUp.Resource, followUp.Action, followUp.Summary, followUp.Objects.Select(key => $"{key}"));
-    }
-
-    /// <summary>An earlier change that is not complete.</summary>
-    internal sealed record OutstandingEntry(
-        ResourceKey Resource,
-        OutstandingState State,
-        string? Reason,
-        string? Message,
-        IEnumerable<PlannedEffect> Effects
-    )
-    {
-        public static OutstandingEntry Of(OutstandingWork work) =>
-            new(work.Key, work.State, work.Reason, work.Message, work.Effects.Select(PlannedEffect.Of));
-    }
-
-    /// <param name="Managers">The field managers that caused the drift; null if the change has another cause.</param>
-    internal sealed record Entry(
-        string ChangeId,
-        ResourceKey Resource,
-        ChangeOperation Operation,
-        RiskClass Risk,
-        string? Location,
-        IEnumerable<string>? Managers,
-        IEnumerable<FieldDelta> Deltas,
-        IEnumerable<PlannedEffect> Effects,
-        BlockReason? Blocked
-    )
-    {
-        /// <summary>Each risk with its cause, in increasing order of severity; null for a safe change.</summary>
-        public IEnumerable<Hazard>? Risks { get; init; }
-
-        /// <summary>The settings that let Kafka delete records sooner; null if there are none.</summary>
-        public string? DataLoss { get; init; }
-
-        /// <summary>The records that the change can destroy; null unless Kafka has counted them.</summary>
-        public RecordsAtRisk? Records { get; init; }
-
-        /// <summary>Whether the change is <c>rejected</c> by its server or <c>unchecked</c>; otherwise null.</summary>
-        public string? Validation { get; init; }
-
-        /// <summary>A consequence of the change that its effects do not show; null if there is none.</summary>
-        public string? Note { get; init; }
-
-        /// <summary>The backup of each topic that the change deletes; null if it deletes none.</summary>
-        public IEnumerable<TopicCoverage>? Backups { get; init; }
-
-        /// <summary>What the change would restore; null unless it creates a restore.</summary>
-        public RestorePreview? Restore { get; init; }
-
-        public static Entry Of(Change change, PlanBackups backups) =>
-            new(
-                change.Id,
-                change.Key,
-                change.Operation,
-                change.Risk,
-                change.Desired is { Location.Length: > 0 } desired ? desired.Location : null,
-                change.Cause is Cause.FromDrift drift ? drift.Managers : null,
-                change.Deltas.Select(Redaction.Of),
-                change.Effects.Select(PlannedEffect.Of),
-                change.Blocked
-            )
-            {
-                Risks = change.Hazards.Any() ? change.Hazards : null,
-                DataLoss = change.DataLoss,
-                Backups = backups.CoverageOf(change),
-                Restore = backups.PreviewOf(change),
-            };
+        var data = EffectData.Of(effect);
+        var plan = (effect as IReplicaMoveEffect)?.Plan;
+        return new
+        {
+            kind = data.Kind,
+            summary = data.Summary,
+            risk = data.Risk,
+            // The partitions whose replicas move, each with the reason; null if none moves or Kafka was not queried.
+            moves = plan is { IsEmpty: false } ? plan.Moves.ToList() : null,
+        };
     }
 }
