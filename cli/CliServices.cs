@@ -6,7 +6,6 @@ using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Usage;
 using GitOpsKafka.Contracts;
-using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Ports;
@@ -62,10 +61,6 @@ internal sealed record CliServices
     /// Kubernetes client, so that the kubeconfig is loaded only if a connection needs it.
     /// </summary>
     public Func<Func<IKubernetesApi>, PortForwardMode, PortForwarder?> Forwarder { get; init; } = (_, _) => null;
-
-    /// <summary>Creates the observers with which <c>plan --with-kafka</c> queries the servers.</summary>
-    public Func<IKafkaAdminProvider, IConnectApiProvider, IReadOnlyList<KindObserver>> Observers { get; init; } =
-        ObserverServices.CreateObservers;
 
     /// <summary>Opens the store from which <c>plan</c> previews a restore.</summary>
     public Func<StorageLocation, TimeProvider, IObjectStore> ObjectStore { get; init; } = ObjectStores.Open;

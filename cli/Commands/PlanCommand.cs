@@ -106,7 +106,8 @@ internal static class PlanCommand
         var helm = new HelmFlags(command);
         command.SetAction(
             (parsed, cancellationToken) =>
-                new PlanHandler(services).RunAsync(
+                new PlanHandler(
+                    services,
                     new PlanRequest(
                         paths.Read(parsed, services, parsed.GetValue(revision)),
                         parsed.GetValue(revision),
@@ -127,9 +128,8 @@ internal static class PlanCommand
                         PortForward = portForward.Read(parsed),
                         Helm = helm.Read(parsed),
                         IsVerbose = parsed.GetValue<bool>(CommonOptions.VerboseName),
-                    },
-                    cancellationToken
-                )
+                    }
+                ).RunAsync(cancellationToken)
         );
         return command;
     }

@@ -9,16 +9,17 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Cli.Commands;
 
 /// <summary>Runs the <c>plan</c> command: prints the plan and its notices, and selects the exit code.</summary>
-internal sealed class PlanHandler(CliServices services)
+internal sealed class PlanHandler(CliServices services, PlanRequest request)
 {
-    public async Task<int> RunAsync(PlanRequest request, CancellationToken cancellationToken)
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var preview = await new PlanPreviewer(services).PreviewAsync(request, cancellationToken);
-        if (preview is not var (plan, revision, observed, notices))
+        var preview = await new PlanPreviewer(services, request).PreviewAsync(cancellationToken);
+        if (preview is null)
             return ExitCode.Error;
+        var (plan, revision, _, notices) = preview;
         if (request.ListsAllWarnings)
             notices = notices with { CountedWarnings = [] };
-        await PrintAsync(request, plan, revision, observed, notices, cancellationToken);
+        await PrintAsync(preview with { Notices = notices }, cancellationToken);
         foreach (var warning in notices.Notes.Concat(notices.Unknown).Concat(notices.ListedWarnings))
             services.Console.Warn(warning);
         if (notices.WarningCount is { } count)
@@ -46,15 +47,9 @@ internal sealed class PlanHandler(CliServices services)
             : ExitCode.Findings;
     }
 
-    private async Task PrintAsync(
-        PlanRequest request,
-        Plan plan,
-        Revision revision,
-        ObservedState observed,
-        PlanNotices notices,
-        CancellationToken cancellationToken
-    )
+    private async Task PrintAsync(PreviewedPlan preview, CancellationToken cancellationToken)
     {
+        var (plan, revision, observed, notices) = preview;
         if (request.Format == "name")
         {
             services.Console.Write(plan.Changes.Select(change => StyledLine.Plain(change.Key.ToString())));

@@ -26,14 +26,12 @@ internal sealed class DemoPlan(CliServices services, string folder, Timeline tim
             Kubernetes: new KubernetesTarget(null, null),
             Format: "text"
         );
-        var handler = new PlanHandler(
-            services with
-            {
-                Console = new CliConsole(TextWriter.Null, TextWriter.Null) { Receiver = Show },
-                WorkingDirectory = folder,
-            }
-        );
-        if (await handler.RunAsync(request, cancellationToken) != ExitCode.Findings)
+        var inFolder = services with
+        {
+            Console = new CliConsole(TextWriter.Null, TextWriter.Null) { Receiver = Show },
+            WorkingDirectory = folder,
+        };
+        if (await new PlanHandler(inFolder, request).RunAsync(cancellationToken) != ExitCode.Findings)
             throw new DemoFailedException("expected a plan with changes");
     }
 

@@ -14,24 +14,16 @@ using GitOpsKafka.Queries.Resources;
 namespace GitOpsKafka.Cli.Plans;
 
 /// <summary>Plans a valid revision against Kubernetes and, with <c>--with-kafka</c>, against the servers.</summary>
-internal sealed class LivePlanner(CliServices services)
+internal sealed class LivePlanner(CliServices services, PlanRequest request)
 {
-    public async Task<PreviewedPlan> PreviewAsync(
-        PlanRequest request,
-        Revision revision,
-        CancellationToken cancellationToken
-    )
+    public async Task<PreviewedPlan> PreviewAsync(Revision revision, CancellationToken cancellationToken)
     {
         var unknown = new List<string>();
         using var kubernetes = services.Kubernetes(request.Kubernetes);
         var live = await LiveStateReader.ObserveAsync(kubernetes.Api, cancellationToken);
         var notes = new List<string>();
-        revision = revision with
-        {
-            Commit = revision.Commit with { Source = SelectSource(request, revision, live, notes.Add) },
-        };
+        revision = revision with { Commit = revision.Commit with { Source = SelectSource(revision, live, notes.Add) } };
         var (plan, observed, previews) = await PlanAsync(
-            request,
             revision,
             kubernetes.Api,
             live,
@@ -46,12 +38,7 @@ internal sealed class LivePlanner(CliServices services)
     }
 
     /// <param name="onMissing">Receives the notice that the source is not installed.</param>
-    private ResourceKey SelectSource(
-        PlanRequest request,
-        Revision revision,
-        ObservedState live,
-        Action<string> onMissing
-    )
+    private ResourceKey SelectSource(Revision revision, ObservedState live, Action<string> onMissing)
     {
         var named = revision.Commit.Source;
         var prunes = request.Prune ?? !InputCoverage.IsPartial(services, request);
@@ -75,7 +62,6 @@ internal sealed class LivePlanner(CliServices services)
 
     /// <param name="observed">The Kubernetes objects.</param>
     private async Task<Planned> PlanAsync(
-        PlanRequest request,
         Revision revision,
         IKubernetesApi kubernetes,
         ObservedState observed,
@@ -103,7 +89,7 @@ internal sealed class LivePlanner(CliServices services)
         using var connectsOwner = connects as IDisposable;
         var kafka = services.Kafka(kubernetes, routes);
         using var kafkaOwner = kafka as IDisposable;
-        var reader = new ViewReader(services.Observers(kafka, connects), OnFailure)
+        var reader = new ViewReader(ObserverServices.CreateObservers(kafka, connects), OnFailure)
         {
             Desired = revision.Resources.Values,
         };

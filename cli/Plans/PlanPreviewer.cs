@@ -14,18 +14,18 @@ using GitOpsKafka.Queries.Resources;
 namespace GitOpsKafka.Cli.Plans;
 
 /// <summary>Reads and validates the manifests, and plans them against the cluster or a base.</summary>
-internal sealed class PlanPreviewer(CliServices services)
+internal sealed class PlanPreviewer(CliServices services, PlanRequest request)
 {
     /// <summary>Computes the plan and its notices without printing them.</summary>
     /// <returns>Null if the manifests have errors, which this method prints.</returns>
-    public async Task<PreviewedPlan?> PreviewAsync(PlanRequest request, CancellationToken cancellationToken)
+    public async Task<PreviewedPlan?> PreviewAsync(CancellationToken cancellationToken)
     {
         if (request.Base is not null)
             BaseReader.CheckRequest(services, request);
-        var (input, revision) = await ReadAsync(request, cancellationToken);
+        var (input, revision) = await ReadAsync(cancellationToken);
         var preview = request.Base is null
-            ? await PreviewLiveAsync(request, input, revision, cancellationToken)
-            : PreviewAgainstBase(request, input, revision, cancellationToken);
+            ? await PreviewLiveAsync(input, revision, cancellationToken)
+            : PreviewAgainstBase(input, revision, cancellationToken);
         // Scripts may rely on the location in JSON and YAML, which names the kustomization or the chart.
         if (preview is null || input.Renders.IsEmpty || request.Format is not ("text" or "markdown"))
             return preview;
@@ -36,25 +36,23 @@ internal sealed class PlanPreviewer(CliServices services)
     }
 
     private async Task<PreviewedPlan?> PreviewLiveAsync(
-        PlanRequest request,
         ManifestInput input,
         Revision revision,
         CancellationToken cancellationToken
     )
     {
         if (ViolatesOnlyRules(revision))
-            revision = await RevalidateAsync(request, input, revision, cancellationToken);
+            revision = await RevalidateAsync(input, revision, cancellationToken);
         if (!revision.IsValid)
         {
-            PrintErrors(request, input, revision);
+            PrintErrors(input, revision);
             return null;
         }
 
-        return await new LivePlanner(services).PreviewAsync(request, revision, cancellationToken);
+        return await new LivePlanner(services, request).PreviewAsync(revision, cancellationToken);
     }
 
     private PreviewedPlan? PreviewAgainstBase(
-        PlanRequest request,
         ManifestInput input,
         Revision revision,
         CancellationToken cancellationToken
@@ -63,7 +61,7 @@ internal sealed class PlanPreviewer(CliServices services)
         if (revision.IsValid || ViolatesOnlyRules(revision))
         {
             var applied = new BaseReader(services, request).Read(input, revision.IsValid, cancellationToken);
-            revision = revision.IsValid ? revision : Revalidate(request, input, revision, applied.State, "the base");
+            revision = revision.IsValid ? revision : Revalidate(input, revision, applied.State, "the base");
             if (revision.IsValid)
             {
                 var policy = InputCoverage.CreatePolicy(services, request, systemResources: null);
@@ -78,14 +76,11 @@ internal sealed class PlanPreviewer(CliServices services)
             }
         }
 
-        PrintErrors(request, input, revision);
+        PrintErrors(input, revision);
         return null;
     }
 
-    private async Task<(ManifestInput Input, Revision Revision)> ReadAsync(
-        PlanRequest request,
-        CancellationToken cancellationToken
-    )
+    private async Task<(ManifestInput Input, Revision Revision)> ReadAsync(CancellationToken cancellationToken)
     {
         var settings = new ReadSettings(request.Namespace, request.Helm) { ScansIgnored = true };
         var (input, revision) = await DesiredInput.ReadAsync(
@@ -106,7 +101,7 @@ internal sealed class PlanPreviewer(CliServices services)
     private static bool ViolatesOnlyRules(Revision revision) =>
         !revision.IsValid && revision.Errors.All(error => RuleSet.All.Any(rule => rule.Id == error.RuleId));
 
-    private void PrintErrors(PlanRequest request, ManifestInput input, Revision revision)
+    private void PrintErrors(ManifestInput input, Revision revision)
     {
         var report = ManifestReport.Of(input, revision, isStrict: false);
         foreach (var line in ProblemLines.Of(report))
@@ -120,7 +115,6 @@ internal sealed class PlanPreviewer(CliServices services)
     /// Validates against the live resources, whose existing violations only warn, as the reconciler does.
     /// </summary>
     private async Task<Revision> RevalidateAsync(
-        PlanRequest request,
         ManifestInput input,
         Revision rejected,
         CancellationToken cancellationToken
@@ -130,7 +124,7 @@ internal sealed class PlanPreviewer(CliServices services)
         {
             using var kubernetes = services.Kubernetes(request.Kubernetes);
             var live = await LiveStateReader.ObserveAsync(kubernetes.Api, cancellationToken);
-            return Revalidate(request, input, rejected, live, "the live resource");
+            return Revalidate(input, rejected, live, "the live resource");
         }
         catch (Exception failure) when (failure is KubernetesApiException or CommandException)
         {
@@ -141,13 +135,7 @@ internal sealed class PlanPreviewer(CliServices services)
         }
     }
 
-    private Revision Revalidate(
-        PlanRequest request,
-        ManifestInput input,
-        Revision rejected,
-        ObservedState live,
-        string origin
-    )
+    private Revision Revalidate(ManifestInput input, Revision rejected, ObservedState live, string origin)
     {
         var revision = DesiredRevision.Of(input, rejected.Commit, live: live) with { Ignored = rejected.Ignored };
         if (!revision.IsValid)

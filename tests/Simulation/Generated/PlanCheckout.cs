@@ -73,7 +73,7 @@ internal static class PlanCheckout
         };
         try
         {
-            return await new PlanPreviewer(services).PreviewAsync(request, CancellationToken.None);
+            return await new PlanPreviewer(services, request).PreviewAsync(CancellationToken.None);
         }
         finally
         {

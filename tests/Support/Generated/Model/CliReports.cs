@@ -55,7 +55,7 @@ internal static class CliReports
         );
         try
         {
-            return await new PlanPreviewer(services).PreviewAsync(request, CancellationToken.None) is { } preview
+            return await new PlanPreviewer(services, request).PreviewAsync(CancellationToken.None) is { } preview
                 ? Summarize(preview.Plan, preview.Notices)
                 : new PlanPreview(
                     new Plan("", []),
