@@ -49,7 +49,8 @@ internal sealed class ValidateHandler(CliServices services)
             : await new ManifestFiles(services, settings).ReadAsync([request.Among], cancellationToken);
         if (request.Base is not null)
         {
-            var earlier = ReadBase(request.Paths, request.Base, settings, cancellationToken);
+            using var committed = CommittedFiles.Open(services, settings, request.Paths, request.Base, "--base");
+            var earlier = committed.ReadExisting(cancellationToken).Files;
             var named = input.Files.Select(file => services.FullPath(file.File)).ToHashSet();
             var others = context?.Files.Where(file => !named.Contains(services.FullPath(file.File))) ?? [];
             input = input with { Existing = DesiredRevision.AsApplied(earlier.Concat(others)) };
@@ -74,21 +75,6 @@ internal sealed class ValidateHandler(CliServices services)
             request.IsStrict
         );
         return (report, [.. input.Unreadable, .. context.Unreadable]);
-    }
-
-    /// <summary>A path that the base does not have yet contains no live resources.</summary>
-    private ImmutableArray<ManifestFile> ReadBase(
-        string[] paths,
-        string revision,
-        ReadSettings settings,
-        CancellationToken cancellationToken
-    )
-    {
-        if (paths.Contains(ManifestFiles.StandardInput))
-            throw new CommandException("--base cannot be used with standard input (-)");
-        using var committed = CommittedFiles.Open(services.FullPath(paths[0]), revision, "--base");
-        var existing = paths.Where(path => committed.Contains(services.FullPath(path))).ToList();
-        return existing.Count == 0 ? [] : committed.Read(services, existing, settings, cancellationToken).Files;
     }
 
     /// <summary>Single files are exempt, because a pre-commit hook also passes the files of other tools.</summary>

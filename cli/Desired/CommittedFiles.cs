@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
@@ -12,32 +13,55 @@ namespace GitOpsKafka.Cli.Desired;
 /// Reads the manifests of a commit as the reconciler does: directly from the repository, without a checkout. Not
 /// thread-safe.
 /// </summary>
-internal sealed class CommittedFiles : IDisposable
+internal sealed class CommittedFiles(
+    CliServices services,
+    ReadSettings settings,
+    string[] paths,
+    Repository repository,
+    Commit tip
+) : IDisposable
 {
     public const string ShallowRemedy =
         "the clone is shallow, so fetch the full history of all branches (fetch-depth: 0 in GitHub Actions, or "
         + "git fetch --unshallow origin '+refs/heads/*:refs/remotes/origin/*')";
 
-    private readonly Repository _repository;
-    private readonly Dictionary<ReadSettings, SourceReader> _readers = [];
-    private Commit _commit;
-
-    private CommittedFiles(Repository repository, Commit commit) => (_repository, _commit) = (repository, commit);
+    private SourceReader? _reader;
+    private Commit _commit = tip;
 
     public string Sha => _commit.Sha;
 
-    public bool IsShallow => _repository.Info.IsShallow;
+    public bool IsShallow => repository.Info.IsShallow;
 
-    /// <param name="folder">
-    /// The full path of the repository or of a folder in it. The folder does not have to exist in the working tree.
+    /// <summary>The first folder that is outside the repository, or null if there is none.</summary>
+    public string? Outside => Array.Find(paths, path => PathInCommit(path).StartsWith("../", StringComparison.Ordinal));
+
+    /// <summary>The folders that the commit does not have.</summary>
+    public IEnumerable<string> Missing => paths.Where(path => !Contains(path));
+
+    /// <summary>The IDs of the folders' contents. The ID of a missing folder is empty.</summary>
+    public string Trees => string.Join(' ', paths.Select(TreeOf));
+
+    private string Root => repository.Info.WorkingDirectory ?? repository.Info.Path;
+
+    /// <param name="paths">
+    /// The folders of one repository, as the user typed them. They do not have to exist in the working tree.
     /// </param>
     /// <param name="revision">
     /// A branch, tag, SHA or expression such as <c>HEAD~1</c>: https://git-scm.com/docs/gitrevisions.
     /// </param>
     /// <param name="option">The flag that errors name.</param>
     /// <exception cref="CommandException">The repository or the commit does not exist.</exception>
-    public static CommittedFiles Open(string folder, string revision, string option = "--revision")
+    public static CommittedFiles Open(
+        CliServices services,
+        ReadSettings settings,
+        string[] paths,
+        string revision,
+        string option
+    )
     {
+        if (paths.Contains(ManifestFiles.StandardInput))
+            throw new CommandException($"{option} cannot be used with standard input (-)");
+        var folder = services.FullPath(paths[0]);
         if (string.IsNullOrWhiteSpace(revision))
             throw new CommandException($"{option} is empty; pass a branch, tag or SHA");
         try
@@ -47,7 +71,7 @@ internal sealed class CommittedFiles : IDisposable
                     ?? throw new CommandException($"{option} {revision}: {folder} is not in a Git repository")
             );
             return repository.Lookup(revision)?.Peel<Commit>() is { } commit
-                ? new CommittedFiles(repository, commit)
+                ? new CommittedFiles(services, settings, paths, repository, commit)
                 : throw new CommandException($"{option} {revision}: no such commit{SuggestFor(repository, revision)}");
         }
         catch (LibGit2SharpException failure)
@@ -57,69 +81,60 @@ internal sealed class CommittedFiles : IDisposable
     }
 
     /// <summary>Returns the commit in the form that the planner uses.</summary>
-    public PlannedCommit Commit(string? source) => WorkingTree.CommitOf(_repository, _commit, source);
+    public PlannedCommit Commit(string? source) => WorkingTree.CommitOf(repository, _commit, source);
 
     /// <summary>Selects the best common ancestor with another revision, and returns false if there is none.</summary>
     /// <param name="revision">Null for <c>HEAD</c>.</param>
     public bool TryMoveToMergeBase(string? revision)
     {
-        var other = revision is null ? _repository.Head.Tip : _repository.Lookup(revision)?.Peel<Commit>();
-        return other is not null && TryMoveTo(_repository.ObjectDatabase.FindMergeBase(_commit, other));
+        var other = revision is null ? repository.Head.Tip : repository.Lookup(revision)?.Peel<Commit>();
+        return other is not null && TryMoveTo(repository.ObjectDatabase.FindMergeBase(_commit, other));
     }
 
     /// <summary>Selects the first parent, and returns false if the repository has none.</summary>
     public bool TryMoveToParent() => TryMoveTo(_commit.Parents.FirstOrDefault());
 
     /// <summary>Selects a commit that was selected before.</summary>
-    public void MoveTo(string sha) => _commit = _repository.Lookup<Commit>(sha);
+    public void MoveTo(string sha) => _commit = repository.Lookup<Commit>(sha);
 
-    public bool IsOutside(string fullPath) => PathInCommit(fullPath).StartsWith("../", StringComparison.Ordinal);
+    /// <exception cref="Platform.Ports.DesiredSourceException">The commit lacks one of the folders.</exception>
+    public ManifestInput Read(CancellationToken cancellationToken) => Read(paths, cancellationToken);
 
-    public bool Contains(string fullPath) =>
-        PathInCommit(fullPath).TrimEnd('/') is not { Length: > 0 } path || _commit[path] is not null;
+    /// <summary>Reads the folders that the commit has. A folder that it does not have yet contains no resources.</summary>
+    public ManifestInput ReadExisting(CancellationToken cancellationToken) =>
+        Array.FindAll(paths, Contains) is { Length: > 0 } existing
+            ? Read(existing, cancellationToken)
+            : new ManifestInput([], [], [], [], IsWhole: true);
 
-    /// <summary>Returns the ID of a folder's content, or null if the commit has no such folder.</summary>
-    public string? TreeOf(string fullPath) =>
-        PathInCommit(fullPath).TrimEnd('/') is { Length: > 0 } path ? _commit[path]?.Target.Sha : _commit.Tree.Sha;
-
-    /// <param name="folders">Folders as the user typed them.</param>
-    /// <exception cref="Platform.Ports.DesiredSourceException">The commit has no such folder.</exception>
-    public ManifestInput Read(
-        CliServices services,
-        IEnumerable<string> folders,
-        ReadSettings settings,
+    /// <summary>Returns the skipped manifests, which block deletions.</summary>
+    public ImmutableArray<IgnoredManifest> FindIgnored(
+        Revision revision,
+        ManifestInput input,
         CancellationToken cancellationToken
     )
     {
-        var entries = folders.Select(folder =>
-            CommitEntry.Folder(_repository, _commit, PathInCommit(services.FullPath(folder)))
-        );
-        var root = _repository.Info.WorkingDirectory ?? _repository.Info.Path;
-        if (!_readers.TryGetValue(settings, out var reader))
-            _readers[settings] = reader = settings.CreateReader(services, root, isOnDisk: false);
-        var input = ReadSettings.Read(reader, entries, cancellationToken);
+        var folders = paths.Select(path => PathInCommit(path).TrimEnd('/'));
+        var skipped = new SkippedManifests(services, settings);
+        return skipped.InCommit(input, revision, repository, _commit, folders, cancellationToken);
+    }
+
+    public void Dispose() => repository.Dispose();
+
+    private ManifestInput Read(string[] folders, CancellationToken cancellationToken)
+    {
+        var entries = folders.Select(folder => CommitEntry.Folder(repository, _commit, PathInCommit(folder)));
+        _reader ??= settings.CreateReader(services, Root, isOnDisk: false);
+        var input = ReadSettings.Read(_reader, entries, cancellationToken);
         foreach (var render in input.Renders)
             render.LoadOrigins();
         return input;
     }
 
-    /// <summary>Adds the skipped manifests, which block deletions.</summary>
-    public Revision AddIgnored(
-        Revision revision,
-        ManifestInput input,
-        IEnumerable<string> fullPaths,
-        SkippedManifests skipped,
-        CancellationToken cancellationToken
-    )
-    {
-        var paths = fullPaths.Select(path => PathInCommit(path).TrimEnd('/'));
-        return revision with
-        {
-            Ignored = skipped.InCommit(input, revision, _repository, _commit, paths, cancellationToken),
-        };
-    }
+    private bool Contains(string folder) =>
+        PathInCommit(folder).TrimEnd('/') is not { Length: > 0 } path || _commit[path] is not null;
 
-    public void Dispose() => _repository.Dispose();
+    private string? TreeOf(string folder) =>
+        PathInCommit(folder).TrimEnd('/') is { Length: > 0 } path ? _commit[path]?.Target.Sha : _commit.Tree.Sha;
 
     private bool TryMoveTo(Commit? commit)
     {
@@ -141,9 +156,7 @@ internal sealed class CommittedFiles : IDisposable
             : NearestExistingFolder(parent);
 
     private string PathInCommit(string folder) =>
-        Path.GetRelativePath(_repository.Info.WorkingDirectory ?? _repository.Info.Path, folder)
-            is not ("." or "..")
-                and var path
+        Path.GetRelativePath(Root, services.FullPath(folder)) is not ("." or "..") and var path
             ? path.Replace('\\', '/')
             : "";
 }

@@ -1,4 +1,3 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Cli.Desired;
@@ -19,9 +18,9 @@ internal static class DesiredInput
         CancellationToken cancellationToken
     )
     {
-        var skipped = new SkippedManifests(services, settings);
         if (revision is null)
         {
+            var skipped = new SkippedManifests(services, settings);
             var input = await new ManifestFiles(services, settings).ReadAsync(paths, cancellationToken);
             // Rule exceptions expire, so validate the working tree as if it were committed now.
             var commit = WorkingTree.CommitOf(FolderOf(services, paths[0]), source);
@@ -31,14 +30,11 @@ internal static class DesiredInput
             return (input, current);
         }
 
-        if (paths.Contains(ManifestFiles.StandardInput))
-            throw new CommandException("--revision cannot be used with standard input (-)");
-        using var committed = CommittedFiles.Open(services.FullPath(paths[0]), revision);
-        var committedInput = committed.Read(services, paths, settings, cancellationToken);
+        using var committed = CommittedFiles.Open(services, settings, paths, revision, "--revision");
+        var committedInput = committed.Read(cancellationToken);
         var desired = DesiredRevision.Of(committedInput, committed.Commit(source));
-        var fullPaths = paths.Select(services.FullPath);
         if (settings.ScansIgnored)
-            desired = committed.AddIgnored(desired, committedInput, fullPaths, skipped, cancellationToken);
+            desired = desired with { Ignored = committed.FindIgnored(desired, committedInput, cancellationToken) };
         return (committedInput, desired);
     }
 

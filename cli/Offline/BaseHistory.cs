@@ -34,9 +34,7 @@ internal sealed record BaseHistory(IReadOnlyList<Revision> Revisions, string? Ga
             : [$"only a live plan knows whether this edit releases an older blocked change, because {Gap}"];
 
     /// <summary>Follows the first parents of the selected commit, and leaves another commit selected.</summary>
-    /// <param name="folders">The full paths of the planned directories.</param>
-    /// <param name="read">Reads the manifests of the selected commit.</param>
-    public static BaseHistory Read(CommittedFiles files, string[] folders, string? source, Func<ManifestInput> read)
+    public static BaseHistory Read(CommittedFiles files, string? source, CancellationToken cancellationToken)
     {
         List<Revision> revisions = [];
         var gap = files.IsShallow ? CommittedFiles.ShallowRemedy : null;
@@ -47,17 +45,17 @@ internal sealed record BaseHistory(IReadOnlyList<Revision> Revisions, string? Ga
         {
             do
             {
-                var trees = string.Join(' ', folders.Select(files.TreeOf));
+                var trees = files.Trees;
                 if (trees == lastTrees)
                     continue;
                 var commit = files.Commit(source);
                 var renderedBytes = outputs.Sum(output => output.LongLength);
                 if (++versions > MaxVersions || manifests > MaxManifests || renderedBytes > MaxRenderedBytes)
                     return new BaseHistory(revisions, $"the plan does not read back to commit {commit.ShortSha}");
-                if (!Array.TrueForAll(folders, files.Contains))
+                if (files.Missing.Any())
                     return new BaseHistory(revisions, $"commit {commit.ShortSha} may have the manifests elsewhere");
 
-                var input = read();
+                var input = files.Read(cancellationToken);
                 outputs.UnionWith(input.Renders.Select(render => render.Result.Output));
                 // A kustomization or a chart can include files from other directories.
                 lastTrees = input.Renders.IsEmpty && input.Problems.IsEmpty ? trees : null;

@@ -51,8 +51,9 @@ internal sealed class BaseReader(CliServices services, PlanRequest request)
     {
         try
         {
-            using var files = CommittedFiles.Open(services.FullPath(request.Paths[0]), request.Base!, "--base");
-            if (Array.Find(request.Paths, path => files.IsOutside(services.FullPath(path))) is { } outside)
+            var settings = new ReadSettings(request.Namespace, request.Helm);
+            using var files = CommittedFiles.Open(services, settings, request.Paths, request.Base!, "--base");
+            if (files.Outside is { } outside)
             {
                 throw new CommandException(
                     $"--base {request.Base}: {outside} is outside the repository or behind a symbolic link; "
@@ -62,7 +63,7 @@ internal sealed class BaseReader(CliServices services, PlanRequest request)
 
             var common = ReadMergeBase(files, cancellationToken);
             var (revision, hasViolations) = FindValid(files, common, isPlannedValid, cancellationToken);
-            foreach (var path in request.Paths.Where(path => !files.Contains(services.FullPath(path))))
+            foreach (var path in files.Missing)
             {
                 _unchecked.Add(
                     $"commit {revision.Commit.ShortSha} has no directory {path}, so its resources count as new; "
@@ -89,7 +90,7 @@ internal sealed class BaseReader(CliServices services, PlanRequest request)
     private ManifestInput ReadMergeBase(CommittedFiles files, CancellationToken cancellationToken)
     {
         var tipSha = files.Sha;
-        var tip = ReadInput(files, cancellationToken);
+        var tip = files.ReadExisting(cancellationToken);
         if (!files.TryMoveToMergeBase(request.Revision))
         {
             throw new CommandException(
@@ -100,7 +101,7 @@ internal sealed class BaseReader(CliServices services, PlanRequest request)
 
         if (files.Sha == tipSha)
             return tip;
-        var common = ReadInput(files, cancellationToken);
+        var common = files.ReadExisting(cancellationToken);
         if (!HashesOf(tip).SetEquals(HashesOf(common)))
         {
             _unchecked.Add(
@@ -138,7 +139,7 @@ internal sealed class BaseReader(CliServices services, PlanRequest request)
             }
 
             var hasParent = files.TryMoveToParent();
-            var earlier = hasParent ? ReadInput(files, cancellationToken) : input;
+            var earlier = hasParent ? files.ReadExisting(cancellationToken) : input;
             if (tolerated is null)
             {
                 var lenient = DesiredRevision.Of(input, commit, live: DesiredRevision.AsApplied(earlier.Files));
@@ -179,12 +180,12 @@ internal sealed class BaseReader(CliServices services, PlanRequest request)
 
     private Revision? FindPrevious(CommittedFiles files, ManifestInput planned, CancellationToken cancellationToken)
     {
-        var hashes = HashesOf(ReadInput(files, cancellationToken));
+        var hashes = HashesOf(files.ReadExisting(cancellationToken));
         if (hashes.SetEquals(HashesOf(planned)))
             return null;
         for (var count = 0; count < MaxCommits && files.TryMoveToParent(); count++)
         {
-            var input = ReadInput(files, cancellationToken);
+            var input = files.ReadExisting(cancellationToken);
             if (hashes.SetEquals(HashesOf(input)))
                 continue;
             var previous = DesiredRevision.Of(input, files.Commit(request.Source));
@@ -202,19 +203,16 @@ internal sealed class BaseReader(CliServices services, PlanRequest request)
     )
     {
         files.MoveTo(applied.Commit.Sha);
-        var folders = Array.ConvertAll(request.Paths, path => services.FullPath(path));
-        if (!Array.TrueForAll(folders, files.Contains))
+        if (files.Missing.Any())
             return BaseHistory.Unread;
-        var input = ReadInput(files, cancellationToken);
-        var skipped = new SkippedManifests(services, new ReadSettings(request.Namespace, request.Helm));
+        var input = files.ReadExisting(cancellationToken);
         // The age of a file is known only relative to the base, so it says nothing about an older commit.
         var ignored = files
-            .AddIgnored(applied, input, folders, skipped, cancellationToken)
-            .Ignored.RemoveAll(manifest => manifest.AcceptsEvidence);
+            .FindIgnored(applied, input, cancellationToken)
+            .RemoveAll(manifest => manifest.AcceptsEvidence);
         if (ignored.IsEmpty && HashesOf(planned).SetEquals(HashesOf(input)))
             return BaseHistory.Unread;
-        var history = BaseHistory.Read(files, folders, request.Source, () => ReadInput(files, cancellationToken));
-        return history with { Ignored = ignored };
+        return BaseHistory.Read(files, request.Source, cancellationToken) with { Ignored = ignored };
     }
 
     private static string[] DescribeSkipped(string? rejection) =>
@@ -241,14 +239,6 @@ internal sealed class BaseReader(CliServices services, PlanRequest request)
                 failure
             );
         }
-    }
-
-    private ManifestInput ReadInput(CommittedFiles files, CancellationToken cancellationToken)
-    {
-        var existing = request.Paths.Where(path => files.Contains(services.FullPath(path))).ToList();
-        return existing.Count == 0
-            ? new ManifestInput([], [], [], [], IsWhole: true)
-            : files.Read(services, existing, new ReadSettings(request.Namespace, request.Helm), cancellationToken);
     }
 
     private static HashSet<string> HashesOf(ManifestInput input) =>
