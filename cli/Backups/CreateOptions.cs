@@ -11,26 +11,8 @@ internal sealed class CreateOptions(Command command)
     /// <summary>The length of a round, which is also the most work that an interruption loses.</summary>
     private static readonly TimeSpan RoundDuration = TimeSpan.FromSeconds(30);
 
-    private readonly Option<string[]> _includeTopics = command.AddOption<string[]>(
-        "--include-topic",
-        "Include only these topics. An asterisk (*) matches any text. Can be repeated.",
-        "PATTERN"
-    );
-    private readonly Option<string[]> _excludeTopics = command.AddOption<string[]>(
-        "--exclude-topic",
-        "Exclude these topics. Can be repeated.",
-        "PATTERN"
-    );
-    private readonly Option<string[]> _includeGroups = command.AddOption<string[]>(
-        "--include-group",
-        "Include only these groups. Can be repeated.",
-        "PATTERN"
-    );
-    private readonly Option<string[]> _excludeGroups = command.AddOption<string[]>(
-        "--exclude-group",
-        "Exclude these groups. Can be repeated.",
-        "PATTERN"
-    );
+    private readonly SelectionOptions _topics = new(command, "topic");
+    private readonly SelectionOptions _groups = new(command, "group");
     private readonly Option<string[]> _schemaTopics = command.AddOption<string[]>(
         "--schema-topic",
         "The topic of a schema registry, which is always copied and is restored first. Can be repeated.",
@@ -67,27 +49,18 @@ internal sealed class CreateOptions(Command command)
 
     /// <summary>Returns the settings, with an empty owner.</summary>
     /// <exception cref="CommandException">A flag is invalid.</exception>
-    public BackupSettings Read(ParseResult parsed)
-    {
-        return new BackupSettings
+    public BackupSettings Read(ParseResult parsed) =>
+        new()
         {
             Owner = "",
-            Topics = new NameSelection { Include = Split(_includeTopics), Exclude = Split(_excludeTopics) },
-            Groups = new NameSelection
-            {
-                Include = parsed.GetValue(_includeGroups) ?? [],
-                Exclude = parsed.GetValue(_excludeGroups) ?? [],
-            },
-            SchemaTopics = Split(_schemaTopics),
+            Topics = _topics.Read(parsed),
+            Groups = _groups.Read(parsed),
+            SchemaTopics = SelectionOptions.Split(parsed.GetValue(_schemaTopics) ?? []),
             Interval = RoundDuration,
             Retention = ReadDuration(_retention, parsed),
             Compress = parsed.GetValue(_compression) != "none",
             MaxBytesPerSecond = parsed.GetValue(_rate) is { } rate ? RestoreOptions.ParseRate(rate) : null,
         };
-
-        string[] Split(Option<string[]> option) =>
-            [.. (parsed.GetValue(option) ?? []).SelectMany(value => value.Split(','))];
-    }
 
     public TimeSpan ReadTimeout(ParseResult parsed) => ReadDuration(_timeout, parsed) ?? TimeSpan.FromMinutes(2);
 

@@ -12,16 +12,7 @@ internal sealed class RestoreOptions(Command command)
 {
     private const string RemoveMembers = "remove-members";
 
-    private readonly Option<string[]> _includeTopics = command.AddOption<string[]>(
-        "--include-topic",
-        "Include only these topics. An asterisk (*) matches any text. Can be repeated.",
-        "PATTERN"
-    );
-    private readonly Option<string[]> _excludeTopics = command.AddOption<string[]>(
-        "--exclude-topic",
-        "Exclude these topics. Can be repeated.",
-        "PATTERN"
-    );
+    private readonly SelectionOptions _topics = new(command, "topic");
     private readonly Option<string[]> _rename = command.AddOption<string[]>(
         "--rename",
         "Restore a topic under another name. Both names can have one asterisk (*). Can be repeated.",
@@ -42,16 +33,7 @@ internal sealed class RestoreOptions(Command command)
         "Restore the last checkpoint that was taken while this Git commit was active.",
         "SHA"
     );
-    private readonly Option<string[]> _includeGroups = command.AddOption<string[]>(
-        "--include-group",
-        "Include only these groups. Can be repeated.",
-        "PATTERN"
-    );
-    private readonly Option<string[]> _excludeGroups = command.AddOption<string[]>(
-        "--exclude-group",
-        "Exclude these groups. Can be repeated.",
-        "PATTERN"
-    );
+    private readonly SelectionOptions _groups = new(command, "group");
     private readonly Option<string> _activeGroups = command.AddChoice(
         "--active-groups",
         "Whether to wait for a consumer group that has members, or to remove them.",
@@ -100,19 +82,14 @@ internal sealed class RestoreOptions(Command command)
 
     /// <summary>Returns the settings. Their id is empty unless the flag gives one.</summary>
     /// <exception cref="CommandException">A flag is invalid.</exception>
-    public RestoreSettings Read(ParseResult parsed)
-    {
-        return new RestoreSettings
+    public RestoreSettings Read(ParseResult parsed) =>
+        new()
         {
             Id = parsed.GetValue(_id) is null ? "" : ReadRequiredId(_id, parsed),
             Point = ReadPoint(parsed),
-            Topics = new NameSelection { Include = Split(_includeTopics), Exclude = Split(_excludeTopics) },
-            Rename = [.. Split(_rename).Select(ParseRename)],
-            Groups = new NameSelection
-            {
-                Include = parsed.GetValue(_includeGroups) ?? [],
-                Exclude = parsed.GetValue(_excludeGroups) ?? [],
-            },
+            Topics = _topics.Read(parsed),
+            Rename = [.. SelectionOptions.Split(parsed.GetValue(_rename) ?? []).Select(ParseRename)],
+            Groups = _groups.Read(parsed),
             ActiveGroups =
                 parsed.GetValue(_activeGroups) == RemoveMembers ? ActiveGroups.RemoveMembers : ActiveGroups.Wait,
             Acls = parsed.GetValue(_acls),
@@ -123,11 +100,6 @@ internal sealed class RestoreOptions(Command command)
             Compression = parsed.GetValue(_compression),
             MaxBytesPerSecond = parsed.GetValue(_rate) is { } rate ? ParseRate(rate) : null,
         };
-
-        // A topic name has no comma, but a group name can.
-        string[] Split(Option<string[]> option) =>
-            [.. (parsed.GetValue(option) ?? []).SelectMany(value => value.Split(','))];
-    }
 
     private static TopicRename ParseRename(string text) =>
         text.Split('=') is [{ Length: > 0 } from, { Length: > 0 } to]
