@@ -1,9 +1,7 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Platform.BackupProtocol;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Cli.Backups;
 
@@ -56,16 +54,8 @@ internal static class BackupCancelCommand
 
                 // This request is not retried, so that a wrong address or password fails immediately.
                 await client.DescribeAsync([], cancellationToken);
-                using var runner = new RestoreRunner(
-                    _ => Task.FromResult(backup.Repository),
-                    client,
-                    new RestoreSettings { Id = id },
-                    services.Time,
-                    NullLogger.Instance
-                )
-                {
-                    RetryTimeout = RestoreWatcher.RetryTimeout,
-                };
+                var settings = new RestoreSettings { Id = id };
+                using var runner = RestoreWatcher.CreateRunner(backup.Repository, client, settings, services.Time);
                 var cancellation = runner.CancelAsync(parsed.GetValue(deleteTopics), cancellationToken);
                 await new RestoreWatcher(runner, services.Console, services.Time).WatchAsync(cancellation);
                 if (runner.Report.Fault is { Reason: not BackupReasons.RestoreCanceled } fault)

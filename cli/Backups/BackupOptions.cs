@@ -88,54 +88,25 @@ internal sealed class BackupOptions(Command command)
 
     /// <exception cref="CommandException">The flags are invalid.</exception>
     /// <exception cref="BackupException">The location has no backup that this release and key can read.</exception>
-    public async Task<OpenBackup> OpenAsync(
-        ParseResult parsed,
-        CliServices services,
-        CancellationToken cancellationToken
-    )
-    {
-        var location = ReadLocation(_from, parsed, services);
-        var key = EncryptionKey.Load(ReadPath(_encryptionKey, parsed, services));
-        var store = ObjectStores.Open(location, services.Time);
-        try
-        {
-            return new OpenBackup(await BackupRepository.OpenAsync(store, key, cancellationToken));
-        }
-        catch
-        {
-            store.Dispose();
-            throw;
-        }
-    }
+    public Task<OpenBackup> OpenAsync(ParseResult parsed, CliServices services, CancellationToken cancellationToken) =>
+        OpenStoresAsync(_from, parsed, services, (store, _, key) =>
+            BackupRepository.OpenAsync(store, key, cancellationToken)
+        );
 
     /// <summary>Opens the backup together with the journals of its restores.</summary>
     /// <inheritdoc cref="OpenAsync"/>
-    public async Task<OpenBackup> OpenForRestoreAsync(
+    public Task<OpenBackup> OpenForRestoreAsync(
         ParseResult parsed,
         CliServices services,
         CancellationToken cancellationToken
-    )
-    {
-        var key = EncryptionKey.Load(ReadPath(_encryptionKey, parsed, services));
-        var store = ObjectStores.Open(ReadLocation(_from, parsed, services), services.Time);
-        IObjectStore? journal = null;
-        try
-        {
-            if (parsed.GetValue(Journal) is { } location)
-                journal = ObjectStores.Open(ReadJournal(location, parsed, services), services.Time);
-            return new OpenBackup(await RestoreStore.OpenAsync(store, journal, key, cancellationToken), store, journal);
-        }
-        catch
-        {
-            store.Dispose();
-            journal?.Dispose();
-            throw;
-        }
-    }
+    ) =>
+        OpenStoresAsync(_from, parsed, services, (store, journal, key) =>
+            RestoreStore.OpenAsync(store, journal, key, cancellationToken)
+        );
 
     /// <summary>Opens the backup of an owner for writing, and creates it if the location has none.</summary>
     /// <inheritdoc cref="OpenAsync"/>
-    public async Task<OpenBackup> OpenOrCreateAsync(
+    public Task<OpenBackup> OpenOrCreateAsync(
         string owner,
         ParseResult parsed,
         CliServices services,
@@ -144,17 +115,33 @@ internal sealed class BackupOptions(Command command)
     {
         if (parsed.GetValue(_from) is not null)
             throw new CommandException("--from names a backup to read; pass the location to write to in --to");
+        return OpenStoresAsync(To, parsed, services, (store, _, key) =>
+            BackupRepository.OpenOrCreateAsync(store, owner, key, services.Time, cancellationToken)
+        );
+    }
+
+    /// <param name="open">Takes the store of the backup, that of the journals, and the encryption key.</param>
+    private async Task<OpenBackup> OpenStoresAsync(
+        Option<string?> flag,
+        ParseResult parsed,
+        CliServices services,
+        Func<IObjectStore, IObjectStore?, EncryptionKey?, Task<BackupRepository>> open
+    )
+    {
+        var location = ReadLocation(flag, parsed, services);
         var key = EncryptionKey.Load(ReadPath(_encryptionKey, parsed, services));
-        var store = ObjectStores.Open(ReadLocation(To, parsed, services), services.Time);
+        var store = ObjectStores.Open(location, services.Time);
+        IObjectStore? journal = null;
         try
         {
-            return new OpenBackup(
-                await BackupRepository.OpenOrCreateAsync(store, owner, key, services.Time, cancellationToken)
-            );
+            if (parsed.GetValue(Journal) is { } journalLocation)
+                journal = ObjectStores.Open(ReadJournal(journalLocation, parsed, services), services.Time);
+            return new OpenBackup(await open(store, journal, key), store, journal);
         }
         catch
         {
             store.Dispose();
+            journal?.Dispose();
             throw;
         }
     }

@@ -5,7 +5,6 @@ using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Queries;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Cli.Backups;
 
@@ -166,16 +165,7 @@ internal static class BackupRestoreCommand
     )
     {
         var console = services.Console;
-        using var runner = new RestoreRunner(
-            _ => Task.FromResult(repository),
-            client,
-            settings,
-            services.Time,
-            NullLogger.Instance
-        )
-        {
-            RetryTimeout = RestoreWatcher.RetryTimeout,
-        };
+        using var runner = RestoreWatcher.CreateRunner(repository, client, settings, services.Time);
         console.Note($"running restore {settings.Id}; if it is interrupted, repeat the command to resume it");
         await new RestoreWatcher(runner, console, services.Time).WatchAsync(runner.RunAsync(cancellationToken));
 

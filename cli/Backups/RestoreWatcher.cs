@@ -1,6 +1,9 @@
+using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.BackupProtocol;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Cli.Backups;
 
@@ -8,7 +11,7 @@ namespace GitOpsKafka.Cli.Backups;
 internal sealed class RestoreWatcher(RestoreRunner runner, CliConsole console, TimeProvider time)
 {
     /// <summary>How long temporary failures may prevent progress before a command fails.</summary>
-    public static readonly TimeSpan RetryTimeout = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan RetryTimeout = TimeSpan.FromMinutes(5);
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(5);
@@ -18,6 +21,18 @@ internal sealed class RestoreWatcher(RestoreRunner runner, CliConsole console, T
     private RestorePhase _phase;
     private string? _progress;
     private long _progressShownAt;
+
+    /// <summary>Creates a runner that gives up after <see cref="RetryTimeout"/>.</summary>
+    public static RestoreRunner CreateRunner(
+        BackupRepository repository,
+        ClusterClient client,
+        RestoreSettings settings,
+        TimeProvider time
+    ) =>
+        new(_ => Task.FromResult(repository), client, settings, time, NullLogger.Instance)
+        {
+            RetryTimeout = RetryTimeout,
+        };
 
     /// <summary>Waits for an operation of the runner.</summary>
     public async Task WatchAsync(Task operation)
