@@ -22,10 +22,10 @@ internal static class WorkingTree
     /// </param>
     public static Commit CommitOf(string folder, string? source)
     {
-        if (OpenRepository(folder) is not { } repository)
-            return Commit(source ?? NameOf(folder), folder, "", UncommittedSha, "", DateTimeOffset.UnixEpoch);
-        using (repository)
-            return CommitOf(repository, repository.Head.Tip, source);
+        using var repository = OpenRepository(folder);
+        return repository is null
+            ? Describe(source, folder, branch: "", commit: null)
+            : CommitOf(repository, repository.Head.Tip, source);
     }
 
     /// <param name="commit">Null if the repository has no commits.</param>
@@ -34,23 +34,7 @@ internal static class WorkingTree
         var url = GitUrl.Strip(
             repository.Network.Remotes["origin"]?.Url ?? repository.Info.WorkingDirectory ?? repository.Info.Path
         );
-        return commit is null
-            ? Commit(
-                source ?? NameOf(url),
-                url,
-                repository.Head.FriendlyName,
-                UncommittedSha,
-                "",
-                DateTimeOffset.UnixEpoch
-            )
-            : Commit(
-                source ?? NameOf(url),
-                url,
-                repository.Head.FriendlyName,
-                commit.Sha,
-                $"{commit.Author.Name} <{commit.Author.Email}>",
-                commit.Committer.When
-            );
+        return Describe(source, url, repository.Head.FriendlyName, commit);
     }
 
     /// <summary>
@@ -82,14 +66,13 @@ internal static class WorkingTree
         }
     }
 
-    private static Commit Commit(
-        string source,
-        string repository,
-        string branch,
-        string sha,
-        string author,
-        DateTimeOffset time
-    ) => new(KeyOf(source), repository, branch, sha, author, author, "working tree", time, 0);
+    private static Commit Describe(string? source, string location, string branch, LibGit2Sharp.Commit? commit)
+    {
+        var key = KeyOf(source ?? NameOf(location));
+        var author = commit is null ? "" : $"{commit.Author.Name} <{commit.Author.Email}>";
+        var time = commit?.Committer.When ?? DateTimeOffset.UnixEpoch;
+        return new(key, location, branch, commit?.Sha ?? UncommittedSha, author, author, "working tree", time, 0);
+    }
 
     private static ResourceKey KeyOf(string source)
     {
