@@ -128,7 +128,7 @@ internal sealed record Component(string Name, ResourceType Type)
         if (pod.IsCondition("PodScheduled", "False"))
             return Readiness.Pending($"pod {name} is not scheduled yet", $"{describe}, and check its PVC");
 
-        return WaitingReasonOf(pod) switch
+        return pod.Status.Containers.FirstOrDefault().At("state", "waiting")?.Text("reason") switch
         {
             "ErrImagePull" or "ImagePullBackOff" or "ErrImageNeverPull" or "InvalidImageName" => Readiness.Failing(
                 $"pod {name} cannot pull the image {pod.At("spec", "containers")!.Value[0].GetProperty("image")}",
@@ -145,12 +145,4 @@ internal sealed record Component(string Name, ResourceType Type)
             _ => null,
         };
     }
-
-    private static string? WaitingReasonOf(KubeObject pod) =>
-        pod.Status.Containers.FirstOrDefault() is { ValueKind: JsonValueKind.Object } container
-        && container.TryGetProperty("state", out var state)
-        && state.TryGetProperty("waiting", out var waiting)
-        && waiting.TryGetProperty("reason", out var reason)
-            ? reason.GetString()
-            : null;
 }

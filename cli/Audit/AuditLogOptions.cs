@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Platform.Objects;
@@ -17,7 +18,7 @@ internal sealed class AuditLogOptions(Command command, bool hasFile)
 {
     private const string BootstrapVariable = "GITOPSKAFKA_BOOTSTRAP_SERVERS";
     private const string TopicVariable = "GITOPSKAFKA_TOPIC";
-    private const string DefaultTopic = EventTopicDiscovery.DefaultTopic;
+    private const string DefaultTopic = BusOptions.DefaultTopic;
 
     private readonly Option<string?> _bootstrap = command.AddText(
         SharedSwitches.BootstrapServers.WithNote(

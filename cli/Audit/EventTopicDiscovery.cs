@@ -17,8 +17,6 @@ namespace GitOpsKafka.Cli.Audit;
 /// <param name="warn">Reports configuration that cannot be used on this machine.</param>
 internal sealed class EventTopicDiscovery(IKubernetesApi kubernetes, Action<string> warn)
 {
-    public const string DefaultTopic = "gitopskafka.changes";
-
     /// <summary>
     /// The librdkafka properties that are copied from the cluster. Others can load a library, run a command or read a
     /// file, which the administrators of a cluster must not be able to do on this machine.
@@ -97,7 +95,7 @@ internal sealed class EventTopicDiscovery(IKubernetesApi kubernetes, Action<stri
             );
         return new EventTopicTarget(
             bootstrap,
-            configuration["Bus:Topic"] ?? DefaultTopic,
+            configuration["Bus:Topic"] ?? BusOptions.DefaultTopic,
             Merge(properties, overrides)
         );
     }

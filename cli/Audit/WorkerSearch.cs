@@ -1,5 +1,6 @@
 using System.Net;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 
@@ -8,9 +9,6 @@ namespace GitOpsKafka.Cli.Audit;
 /// <summary>Finds the StatefulSet of the workers, whose configuration names the event topic.</summary>
 internal static class WorkerSearch
 {
-    private const string DefaultNamespace = "gitopskafka";
-    private const string Selector = "app.kubernetes.io/name=gitopskafka,app.kubernetes.io/component=worker";
-
     /// <param name="namespace">Null to search the default namespace, and then all namespaces.</param>
     /// <returns>Null if there is no installation.</returns>
     /// <exception cref="CommandException">
@@ -22,7 +20,7 @@ internal static class WorkerSearch
         CancellationToken cancellationToken
     )
     {
-        var workers = await ListAsync(kubernetes, @namespace ?? DefaultNamespace, cancellationToken);
+        var workers = await ListAsync(kubernetes, @namespace ?? InstallConfig.DefaultNamespace, cancellationToken);
         if (workers.Count == 0 && @namespace is null)
             workers = await ListAsync(kubernetes, @namespace: null, cancellationToken);
         var namespaces = workers
@@ -49,7 +47,8 @@ internal static class WorkerSearch
     {
         try
         {
-            var list = await kubernetes.ListAsync(ResourceType.StatefulSets, @namespace, Selector, cancellationToken);
+            var selector = InstallLabels.ComponentSelector(Component.Worker.Name);
+            var list = await kubernetes.ListAsync(ResourceType.StatefulSets, @namespace, selector, cancellationToken);
             return [.. list.Items];
         }
         catch (KubernetesApiException failure) when (failure.Status == HttpStatusCode.Forbidden)

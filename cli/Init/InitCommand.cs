@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Import;
 
 namespace GitOpsKafka.Cli.Init;
 
@@ -65,7 +66,7 @@ internal static partial class InitCommand
     }
 
     private static string CheckNamespace(string value) =>
-        NamespaceName().IsMatch(value)
+        ResourceNames.IsValidLabel(value)
             ? value
             : throw new CommandException($"--namespace {value}: must be at most 63 lowercase letters, digits and '-'");
 
@@ -118,9 +119,6 @@ internal static partial class InitCommand
         if (result.Created.Count > 0)
             console.Note("Review the manifests, run 'gitopskafka validate' on the directory, and commit the files.");
     }
-
-    [GeneratedRegex(@"^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\z", RegexOptions.ExplicitCapture)]
-    private static partial Regex NamespaceName();
 
     [GeneratedRegex(@"^([a-z0-9][-a-z0-9]*/)?[a-z0-9][-a-z0-9.]*\z", RegexOptions.ExplicitCapture)]
     private static partial Regex SourceName();

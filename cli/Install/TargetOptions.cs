@@ -1,14 +1,14 @@
 using System.CommandLine;
-using System.Text.RegularExpressions;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Import;
 using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Install;
 
 /// <summary>The flags that select an installation, and that limit how long a command waits for it.</summary>
-internal sealed partial class TargetOptions(Command command, bool hasTimeout)
+internal sealed class TargetOptions(Command command, bool hasTimeout)
 {
     private const string DefaultTimeout = "10m";
 
@@ -26,7 +26,7 @@ internal sealed partial class TargetOptions(Command command, bool hasTimeout)
     public string ReadNamespace(ParseResult parsed)
     {
         var name = parsed.GetValue(_namespace) ?? InstallConfig.DefaultNamespace;
-        return NamespacePattern().IsMatch(name)
+        return ResourceNames.IsValidLabel(name)
             ? name
             : throw new CommandException(
                 $"--namespace {name}: expected at most 63 lowercase letters, digits and hyphens"
@@ -41,7 +41,4 @@ internal sealed partial class TargetOptions(Command command, bool hasTimeout)
     }
 
     public KubernetesAccess Connect(ParseResult parsed, CliServices services) => _kubernetes.Connect(parsed, services);
-
-    [GeneratedRegex(@"^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\z", RegexOptions.ExplicitCapture)]
-    private static partial Regex NamespacePattern();
 }
