@@ -21,8 +21,7 @@ internal static class ImportedFields
         kind switch
         {
             ExternalKafkaCluster.KindName => ["connection", "deletionDelay", "mode", "quotas"],
-            ExternalKafkaConnect.KindName => ["connection", "deletionDelay", "mode"],
-            ExternalSchemaRegistry.KindName => ["connection", "deletionDelay", "mode"],
+            ExternalKafkaConnect.KindName or ExternalSchemaRegistry.KindName => ["connection", "deletionDelay", "mode"],
             KafkaTopic.KindName => ["clusterRef", "config", "partitions", "replicationFactor", "topicName"],
             KafkaUser.KindName => ["acls", "clusterRef", "principal", "quotas"],
             Schema.KindName =>

@@ -145,18 +145,7 @@ internal sealed class ClusterConverter(Conversion conversion, StrimziResource ka
             return null;
         }
 
-        var limits = quotas
-            .Entries()
-            .Where(field =>
-                field.Name
-                    is "producerByteRate"
-                        or "consumerByteRate"
-                        or "requestPercentage"
-                        or "controllerMutationRate"
-            );
-        return Json.List(
-            Json.Map(limits, limit => limit.Copy())?.With(("user", quotas["type"].As(ClientQuota.Default)))
-        );
+        return Json.List(UserConverter.ConvertQuotas(quotas)?.With(("user", quotas["type"].As(ClientQuota.Default))));
     }
 
     private JsonObject? ConvertExporter(InputField exporter)

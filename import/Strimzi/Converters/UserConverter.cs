@@ -137,6 +137,6 @@ internal sealed class UserConverter(Conversion conversion, StrimziResource user)
         );
     }
 
-    private static JsonObject? ConvertQuotas(InputField quotas) =>
+    public static JsonObject? ConvertQuotas(InputField quotas) =>
         Json.Copy(quotas, "producerByteRate", "consumerByteRate", "requestPercentage", "controllerMutationRate");
 }
