@@ -43,4 +43,13 @@ internal static class DemoConsole
             throw new CommandException($"cannot listen on port {port}: {reason}; choose another with --port", failure);
         }
     }
+
+    /// <summary>Waits until it is canceled.</summary>
+    /// <exception cref="DemoFailedException">The console has stopped before that.</exception>
+    public static async Task WatchAsync(LoopbackConsole console, CancellationToken cancellationToken)
+    {
+        await console.WaitForShutdownAsync(cancellationToken);
+        if (!cancellationToken.IsCancellationRequested)
+            throw new DemoFailedException("the console has stopped unexpectedly");
+    }
 }

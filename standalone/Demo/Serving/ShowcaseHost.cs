@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Standalone.Demo.Api;
 using Microsoft.Extensions.DependencyInjection;
@@ -29,18 +30,8 @@ internal sealed class ShowcaseHost(ShowcasePlatform platform, IDemoTimeline time
         activity.Restart();
         onReady(console.LoginUrl, kubeconfig);
 
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        Task[] loops =
-        [
-            new DemoInfrastructure(platform).RunAsync(stop.Token),
-            activity.RunAsync(stop.Token),
-            console.WaitForShutdownAsync(stop.Token),
-        ];
-        var ended = await Task.WhenAny(loops);
-        await stop.CancelAsync();
-        await Task.WhenAll(loops).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await ended;
-        if (!cancellationToken.IsCancellationRequested)
-            throw new DemoFailedException("the console has stopped unexpectedly");
+        await Loops.RunAsync(cancellationToken, new DemoInfrastructure(platform).RunAsync, activity.RunAsync, token =>
+            DemoConsole.WatchAsync(console, token)
+        );
     }
 }

@@ -30,12 +30,7 @@ internal sealed class TrialHost(TrialPlatform platform, IDemoTimeline timeline)
             reporter.PrintEventsAsync,
             reporter.PrintReadinessAsync,
             new DemoInfrastructure(platform).RunAsync,
-            async token =>
-            {
-                await console.WaitForShutdownAsync(token);
-                if (!token.IsCancellationRequested)
-                    throw new DemoFailedException("the console has stopped unexpectedly");
-            },
+            token => DemoConsole.WatchAsync(console, token),
         ];
         if (platform.Snapshots is { } snapshots)
             loops.Add(token => snapshots.RunAsync(text => timeline.Write(text, StatusLevel.Warning), token));
