@@ -38,6 +38,7 @@ internal static class CommandRunner
             services.Console.Warn(
                 $"{option.Name} has no effect on '{CommandPath.AsTyped(parsed.CommandResult.Command)}'"
             );
+        ProgramCommand.Of(parsed.CommandResult.Command).Parsed = parsed;
         try
         {
             return await parsed.InvokeAsync(CreateInvocation(services.Console), cancellationToken);

@@ -21,13 +21,13 @@ internal sealed class HelmFlags(Command command, string valuesFileBase = "the wo
     private readonly Option<string?> _namespace = command.AddText(SharedSwitches.HelmNamespace);
 
     /// <exception cref="CommandException">A value is invalid.</exception>
-    public HelmOptions Read(ParseResult parsed)
+    public HelmOptions Read()
     {
         var helm = new HelmOptions
         {
-            Values = parsed.GetValue(_values),
-            ReleaseName = parsed.GetValue(_releaseName),
-            Namespace = parsed.GetValue(_namespace),
+            Values = _values.Value,
+            ReleaseName = _releaseName.Value,
+            Namespace = _namespace.Value,
         };
         if (RenderOptionsValidator.Validate(helm).FirstOrDefault() is { } problem)
         {
@@ -40,7 +40,7 @@ internal sealed class HelmFlags(Command command, string valuesFileBase = "the wo
         }
 
         // These paths are checked when they are resolved, because they may be relative to the working directory.
-        helm.ValuesFiles = parsed.GetValue(_valuesFiles) is { Length: > 0 } files ? string.Join(',', files) : null;
+        helm.ValuesFiles = _valuesFiles.Value is { Length: > 0 } files ? string.Join(',', files) : null;
         return helm;
     }
 }

@@ -15,6 +15,5 @@ internal sealed class PortForwardOption(Command command)
         "never"
     );
 
-    public PortForwardMode Read(ParseResult parsed) =>
-        Enum.Parse<PortForwardMode>(parsed.GetRequiredValue(_option), ignoreCase: true);
+    public PortForwardMode Read() => Enum.Parse<PortForwardMode>(_option.Value, ignoreCase: true);
 }

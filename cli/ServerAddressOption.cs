@@ -28,10 +28,10 @@ internal sealed class ServerAddressOption(Command command)
     /// The cluster that the command operates on, if any. An address without a name belongs to this cluster.
     /// </param>
     /// <exception cref="CommandException">An entry is invalid.</exception>
-    public Dictionary<string, string> Read(ParseResult parsed, ResourceKey? subject = null)
+    public Dictionary<string, string> Read(ResourceKey? subject = null)
     {
         var addresses = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var entry in parsed.GetValue(_option) ?? [])
+        foreach (var entry in _option.Values)
         {
             var parts = entry.Split('=', 2);
             var key = parts.Length == 1 ? subject : ParseKey(parts[0]);

@@ -44,18 +44,16 @@ internal sealed class AuditFilterOptions(Command command)
     private readonly Option<bool> _allNamespaces = command.AddAllNamespaces();
 
     /// <exception cref="CommandException">A value is invalid.</exception>
-    public AuditLogFilter Read(ParseResult parsed, TimeProvider time)
+    public AuditLogFilter Read(TimeProvider time)
     {
-        var @namespace = parsed.GetValue(_allNamespaces) ? null : parsed.GetValue(_namespace);
-        var since = parsed.GetValue(_since) is { } when
-            ? ParseTime(_since.Name, when, time.GetUtcNow())
-            : (DateTimeOffset?)null;
-        var resource = parsed.GetValue(_resource) is { } text ? ParseResource("--resource", text, @namespace) : null;
-        return new AuditLogFilter(since, resource, parsed.GetValue(_commit))
+        var @namespace = _allNamespaces.Value ? null : _namespace.Value;
+        var since = _since.Value is { } when ? ParseTime(_since.Name, when, time.GetUtcNow()) : (DateTimeOffset?)null;
+        var resource = _resource.Value is { } text ? ParseResource("--resource", text, @namespace) : null;
+        return new AuditLogFilter(since, resource, _commit.Value)
         {
             Namespace = resource is null ? @namespace : null,
-            Author = parsed.GetValue(_author),
-            Field = parsed.GetValue(_field),
+            Author = _author.Value,
+            Field = _field.Value,
         };
     }
 

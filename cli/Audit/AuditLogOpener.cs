@@ -10,29 +10,23 @@ using YamlDotNet.Core;
 namespace GitOpsKafka.Cli.Audit;
 
 /// <summary>Opens the audit log for one <c>audit</c> command, to which it adds the flags for Kubernetes.</summary>
-internal sealed class AuditLogOpener(Command command, AuditLogOptions options)
+internal sealed class AuditLogOpener(Command command, CliServices services, AuditLogOptions options)
 {
-    private readonly KubernetesOptions _kubernetes = new(command);
+    private readonly KubernetesOptions _kubernetes = new(command, services);
     private readonly PortForwardOption _portForward = new(command);
 
     /// <summary>Opens the export, or else the given event topic, or else the event topic of the installation.</summary>
     /// <exception cref="CommandException">No audit log is specified, and no installation is found.</exception>
     /// <exception cref="PortForwardException">The brokers need port forwarding, which failed.</exception>
-    public async Task<OpenAuditLog> OpenAsync(
-        ParseResult parsed,
-        CliServices services,
-        CancellationToken cancellationToken
-    )
+    public async Task<OpenAuditLog> OpenAsync(CancellationToken cancellationToken)
     {
-        if (options.ReadFile(parsed) is { } file)
+        if (options.ReadFile() is { } file)
             return new OpenAuditLog(new FileAuditLogSource(services.FullPath(file)));
-        var kubernetes = new Lazy<KubernetesAccess>(() => _kubernetes.Connect(parsed, services));
-        var forwarder = services.Forwarder(() => kubernetes.Value.Api, _portForward.Read(parsed));
+        var kubernetes = new Lazy<KubernetesAccess>(() => _kubernetes.Connect());
+        var forwarder = services.Forwarder(() => kubernetes.Value.Api, _portForward.Read());
         try
         {
             var (target, @namespace, checkpointNamespace) = await options.FindTopicAsync(
-                parsed,
-                services,
                 kubernetes,
                 services.Console.Warn,
                 cancellationToken

@@ -14,7 +14,7 @@ namespace GitOpsKafka.Cli.Audit;
 
 /// <summary>The flags that select the audit log to read.</summary>
 /// <param name="hasFile">Whether to add <c>--file</c>, which a command that follows the event topic lacks.</param>
-internal sealed class AuditLogOptions(Command command, bool hasFile)
+internal sealed class AuditLogOptions(Command command, CliServices services, bool hasFile)
 {
     private const string BootstrapVariable = "GITOPSKAFKA_BOOTSTRAP_SERVERS";
     private const string TopicVariable = "GITOPSKAFKA_TOPIC";
@@ -42,7 +42,7 @@ internal sealed class AuditLogOptions(Command command, bool hasFile)
     );
 
     /// <summary>Returns the path of the export to read, or null for the event topic.</summary>
-    public string? ReadFile(ParseResult parsed) => _file is null ? null : parsed.GetValue(_file);
+    public string? ReadFile() => _file?.Value;
 
     /// <summary>Returns the event topic. Flags take precedence over the configuration of the installation.</summary>
     /// <returns>
@@ -50,19 +50,17 @@ internal sealed class AuditLogOptions(Command command, bool hasFile)
     /// audit checkpoint, or null if the topic is not known to belong to an installation.
     /// </returns>
     public async Task<(EventTopicTarget Target, string? Namespace, string? CheckpointNamespace)> FindTopicAsync(
-        ParseResult parsed,
-        CliServices services,
         Lazy<KubernetesAccess> kubernetes,
         Action<string> warn,
         CancellationToken cancellationToken
     )
     {
-        var properties = parsed.GetValue(_config) is { } config ? KafkaProperties.Read(config, services) : [];
-        var topic = parsed.GetValue(_topic) ?? services.Variable(TopicVariable);
-        var bootstrap = parsed.GetValue(_bootstrap)
+        var properties = _config.Value is { } config ? KafkaProperties.Read(config, services) : [];
+        var topic = _topic.Value ?? services.Variable(TopicVariable);
+        var bootstrap = _bootstrap.Value
             ?? services.Variable(BootstrapVariable)
             ?? properties.GetValueOrDefault(KafkaProperties.BootstrapServers);
-        var installNamespace = parsed.GetValue(_installNamespace);
+        var installNamespace = _installNamespace.Value;
         var localTopics = new LocalEventTopics(services);
         if (!string.IsNullOrEmpty(bootstrap))
         {

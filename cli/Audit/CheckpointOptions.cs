@@ -8,7 +8,7 @@ using GitOpsKafka.Queries.Audit;
 namespace GitOpsKafka.Cli.Audit;
 
 /// <summary>The flags that select the audit checkpoint and the keys that may have signed it.</summary>
-internal sealed class CheckpointOptions(Command command)
+internal sealed class CheckpointOptions(Command command, CliServices services)
 {
     private readonly Option<string?> _checkpoint = command.AddText(
         "--checkpoint",
@@ -24,18 +24,13 @@ internal sealed class CheckpointOptions(Command command)
 
     /// <returns>Null if the log was not selected through an installation and no checkpoint is given.</returns>
     /// <exception cref="CommandException">A file is unusable, or a key is pinned without a checkpoint.</exception>
-    public async Task<CheckpointEvidence?> ReadAsync(
-        ParseResult parsed,
-        CliServices services,
-        OpenAuditLog auditLog,
-        CancellationToken cancellationToken
-    )
+    public async Task<CheckpointEvidence?> ReadAsync(OpenAuditLog auditLog, CancellationToken cancellationToken)
     {
         IReadOnlyCollection<AuditPublicKey>? keys = null;
-        if (parsed.GetValue(_publicKey) is { } keyFile)
+        if (_publicKey.Value is { } keyFile)
             keys = await ReadKeysAsync(services.FullPath(keyFile), cancellationToken);
 
-        if (parsed.GetValue(_checkpoint) is { } file)
+        if (_checkpoint.Value is { } file)
         {
             var signed = await ReadCheckpointAsync(services.FullPath(file), cancellationToken);
             return new CheckpointEvidence(signed, null)

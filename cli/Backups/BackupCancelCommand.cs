@@ -30,7 +30,7 @@ internal static class BackupCancelCommand
             "Remove the fence and the temporary topic configuration of a restore that has failed or was interrupted.",
             Help
         );
-        var target = new TargetClusterOptions(command);
+        var target = new TargetClusterOptions(command, services);
         var idOption = RestoreOptions.AddId(command, "Required.");
         command.Add(options.Journal);
         var deleteTopics = command.AddFlag(
@@ -38,11 +38,11 @@ internal static class BackupCancelCommand
             "Delete the topics that the restore has begun to write, with any records of other clients."
         );
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                var id = RestoreOptions.ReadRequiredId(idOption, parsed);
-                using var client = target.CreateClient(parsed, services) ?? throw TargetClusterOptions.Missing();
-                using var backup = await options.OpenForRestoreAsync(parsed, services, cancellationToken);
+                var id = RestoreOptions.ReadRequiredId(idOption);
+                using var client = target.CreateClient() ?? throw TargetClusterOptions.Missing();
+                using var backup = await options.OpenForRestoreAsync(cancellationToken);
                 var journal = new RestoreJournal(backup.Repository, id);
                 if (await journal.ReadReportAsync(cancellationToken) is not null)
                     return services.Console.Fail($"restore {id} has completed, so it cannot be canceled");
@@ -56,7 +56,7 @@ internal static class BackupCancelCommand
                 await client.DescribeAsync([], cancellationToken);
                 var settings = new RestoreSettings { Id = id };
                 using var runner = RestoreWatcher.CreateRunner(backup.Repository, client, settings, services.Time);
-                var cancellation = runner.CancelAsync(parsed.GetValue(deleteTopics), cancellationToken);
+                var cancellation = runner.CancelAsync(deleteTopics.Value, cancellationToken);
                 await new RestoreWatcher(runner, services.Console, services.Time).WatchAsync(cancellation);
                 if (runner.Report.Fault is { Reason: not BackupReasons.RestoreCanceled } fault)
                     throw new CommandException(fault.Message);

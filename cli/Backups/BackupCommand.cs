@@ -23,7 +23,7 @@ internal static class BackupCommand
     public static Command Create(CliServices services)
     {
         var command = new DocumentedCommand("backup", "Work with a backup directly in its bucket or folder.", Help);
-        var options = new BackupOptions(command);
+        var options = new BackupOptions(command, services);
         command.ShareOptionsWith(
             BackupCreateCommand.Create(services, options),
             BackupListCommand.Create(services, options),

@@ -31,7 +31,7 @@ internal static class BackupCreateCommand
     {
         var command = new DocumentedCommand("create", "Create a backup of a cluster, or add a checkpoint to it.", Help);
         command.Add(options.To);
-        var source = new TargetClusterOptions(command, "to back up");
+        var source = new TargetClusterOptions(command, services, "to back up");
         var create = new CreateOptions(command);
         var verify = command.AddFlag(
             "--verify",
@@ -41,18 +41,18 @@ internal static class BackupCreateCommand
         command.SetAction(RunAsync);
         return command;
 
-        async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
+        async Task<int> RunAsync(ParseResult _, CancellationToken cancellationToken)
         {
-            var settings = create.Read(parsed);
-            var commit = create.ReadCommit(parsed);
-            var timeout = create.ReadTimeout(parsed);
-            using var client = source.CreateClient(parsed, services)
+            var settings = create.Read();
+            var commit = create.ReadCommit();
+            var timeout = create.ReadTimeout();
+            using var client = source.CreateClient()
                 ?? throw new CommandException("no cluster is specified; pass --bootstrap-servers");
 
             // The owner keeps the command from writing to the backup of another cluster, or to that of a KafkaBackup.
             var cluster = await client.DescribeAsync([], cancellationToken);
             settings = settings with { Owner = $"cli/{cluster.ClusterId}" };
-            using var store = await options.OpenOrCreateAsync(settings.Owner, parsed, services, cancellationToken);
+            using var store = await options.OpenOrCreateAsync(settings.Owner, cancellationToken);
 
             var reported = await ReportedGaps.ReadAsync(store.Repository, cancellationToken);
             var progress = new CreateProgress(services.Console, store.Repository.Location, reported);
@@ -62,13 +62,13 @@ internal static class BackupCreateCommand
             {
                 Commit = commit,
                 Timeout = timeout,
-                ComparesAll = parsed.GetValue(verify),
+                ComparesAll = verify.Value,
                 OnRound = progress.RoundEnded,
             };
             var run = await backup.RunAsync(cancellationToken);
 
             var result = progress.Finish(backup.Status, settings, run, backup.EarlierTopics ?? []);
-            services.Console.WriteResult(parsed.GetRequiredValue(output), result, () => [Summary(result)]);
+            services.Console.WriteResult(output.Value, result, () => [Summary(result)]);
             if (result.Gaps.Count > 0)
                 await new ReportedGaps(backup.Status.Last!.Gaps).WriteAsync(store.Repository, cancellationToken);
             return result.Complete ? ExitCode.Success : ExitCode.Findings;

@@ -40,20 +40,14 @@ internal static class BackupListCommand
             .WithDefault(20);
         var output = command.AddOutput("table", "json", "yaml");
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                if (parsed.GetValue(limit) < 0)
+                if (limit.Value < 0)
                     throw new CommandException("--limit must not be negative; pass 0 to show all checkpoints");
-                using var backup = await options.OpenAsync(parsed, services, cancellationToken);
+                using var backup = await options.OpenAsync(cancellationToken);
                 var damage = new List<BackupException>();
-                var document = await ReadAsync(
-                    backup.Repository,
-                    parsed.GetValue(limit),
-                    parsed.GetValue(topics),
-                    damage,
-                    cancellationToken
-                );
-                Write(services.Console, document, parsed.GetRequiredValue(output), parsed.GetValue(topics), damage);
+                var document = await ReadAsync(backup.Repository, limit.Value, topics.Value, damage, cancellationToken);
+                Write(services.Console, document, output.Value, topics.Value, damage);
                 return damage.Count == 0 && document.LastRecoverablePoint is not null
                     ? ExitCode.Success
                     : ExitCode.Findings;

@@ -29,10 +29,10 @@ internal static class BackupOffsetsCommand
         var idOption = RestoreOptions.AddId(command, "Required.");
         command.Add(options.Journal);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                var id = RestoreOptions.ReadRequiredId(idOption, parsed);
-                using var backup = await options.OpenForRestoreAsync(parsed, services, cancellationToken);
+                var id = RestoreOptions.ReadRequiredId(idOption);
+                using var backup = await options.OpenForRestoreAsync(cancellationToken);
                 var journal = new RestoreJournal(backup.Repository, id);
                 if (await journal.ReadReportAsync(cancellationToken) is null)
                     return services.Console.Fail(

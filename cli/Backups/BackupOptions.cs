@@ -9,7 +9,7 @@ using GitOpsKafka.Platform.BackupProtocol;
 namespace GitOpsKafka.Cli.Backups;
 
 /// <summary>The flags that locate a backup and give access to it.</summary>
-internal sealed class BackupOptions(Command command)
+internal sealed class BackupOptions(Command command, CliServices services)
 {
     private const string S3Scheme = "s3://";
 
@@ -88,34 +88,21 @@ internal sealed class BackupOptions(Command command)
 
     /// <exception cref="CommandException">The flags are invalid.</exception>
     /// <exception cref="BackupException">The location has no backup that this release and key can read.</exception>
-    public Task<OpenBackup> OpenAsync(ParseResult parsed, CliServices services, CancellationToken cancellationToken) =>
-        OpenStoresAsync(_from, parsed, services, (store, _, key) =>
-            BackupRepository.OpenAsync(store, key, cancellationToken)
-        );
+    public Task<OpenBackup> OpenAsync(CancellationToken cancellationToken) =>
+        OpenStoresAsync(_from, (store, _, key) => BackupRepository.OpenAsync(store, key, cancellationToken));
 
     /// <summary>Opens the backup together with the journals of its restores.</summary>
     /// <inheritdoc cref="OpenAsync"/>
-    public Task<OpenBackup> OpenForRestoreAsync(
-        ParseResult parsed,
-        CliServices services,
-        CancellationToken cancellationToken
-    ) =>
-        OpenStoresAsync(_from, parsed, services, (store, journal, key) =>
-            RestoreStore.OpenAsync(store, journal, key, cancellationToken)
-        );
+    public Task<OpenBackup> OpenForRestoreAsync(CancellationToken cancellationToken) =>
+        OpenStoresAsync(_from, (store, journal, key) => RestoreStore.OpenAsync(store, journal, key, cancellationToken));
 
     /// <summary>Opens the backup of an owner for writing, and creates it if the location has none.</summary>
     /// <inheritdoc cref="OpenAsync"/>
-    public Task<OpenBackup> OpenOrCreateAsync(
-        string owner,
-        ParseResult parsed,
-        CliServices services,
-        CancellationToken cancellationToken
-    )
+    public Task<OpenBackup> OpenOrCreateAsync(string owner, CancellationToken cancellationToken)
     {
-        if (parsed.GetValue(_from) is not null)
+        if (_from.Value is not null)
             throw new CommandException("--from names a backup to read; pass the location to write to in --to");
-        return OpenStoresAsync(To, parsed, services, (store, _, key) =>
+        return OpenStoresAsync(To, (store, _, key) =>
             BackupRepository.OpenOrCreateAsync(store, owner, key, services.Time, cancellationToken)
         );
     }
@@ -123,19 +110,17 @@ internal sealed class BackupOptions(Command command)
     /// <param name="open">Takes the store of the backup, that of the journals, and the encryption key.</param>
     private async Task<OpenBackup> OpenStoresAsync(
         Option<string?> flag,
-        ParseResult parsed,
-        CliServices services,
         Func<IObjectStore, IObjectStore?, EncryptionKey?, Task<BackupRepository>> open
     )
     {
-        var location = ReadLocation(flag, parsed, services);
-        var key = EncryptionKey.Load(ReadPath(_encryptionKey, parsed, services));
+        var location = ReadLocation(flag);
+        var key = EncryptionKey.Load(ReadPath(_encryptionKey));
         var store = ObjectStores.Open(location, services.Time);
         IObjectStore? journal = null;
         try
         {
-            if (parsed.GetValue(Journal) is { } journalLocation)
-                journal = ObjectStores.Open(ReadJournal(journalLocation, parsed, services), services.Time);
+            if (Journal.Value is { } journalLocation)
+                journal = ObjectStores.Open(ReadJournal(journalLocation), services.Time);
             return new OpenBackup(await open(store, journal, key), store, journal);
         }
         catch
@@ -147,9 +132,9 @@ internal sealed class BackupOptions(Command command)
     }
 
     // The message omits the value, because a user may have passed the secret itself instead of its file.
-    private static string? ReadPath(Option<string?> option, ParseResult parsed, CliServices services)
+    private string? ReadPath(Option<string?> option)
     {
-        if (parsed.GetValue(option) is not { } value)
+        if (option.Value is not { } value)
             return null;
         var path = services.FullPath(value);
         return File.Exists(path)
@@ -157,24 +142,20 @@ internal sealed class BackupOptions(Command command)
             : throw new CommandException($"{option.Name}: no such file; pass the path of a file");
     }
 
-    private StorageLocation ReadLocation(Option<string?> flag, ParseResult parsed, CliServices services)
+    private StorageLocation ReadLocation(Option<string?> flag)
     {
-        if (parsed.GetValue(flag) is not { Length: > 0 } location)
+        if (flag.Value is not { Length: > 0 } location)
             throw new CommandException(
                 $"no backup is specified; pass {flag.Name} s3://BUCKET/PREFIX or {flag.Name} FOLDER"
             );
         if (location.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase))
-            return new StorageLocation { S3 = ReadS3(flag, location[S3Scheme.Length..], parsed, services) };
+            return new StorageLocation { S3 = ReadS3(flag, location[S3Scheme.Length..]) };
         if (location.Contains("://", StringComparison.Ordinal))
             throw new CommandException(
                 $"{flag.Name}: expected s3://BUCKET/PREFIX or a folder; pass a server's URL in --endpoint"
             );
-        var hasJournalBucket =
-            parsed.GetValue(Journal)?.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase) == true;
-        if (
-            !hasJournalBucket
-            && Array.Find(S3Options, option => parsed.GetResult(option) is { Implicit: false }) is { } unused
-        )
+        var hasJournalBucket = Journal.Value?.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase) == true;
+        if (!hasJournalBucket && Array.Find(S3Options, option => option.IsSet) is { } unused)
             throw new CommandException($"{unused.Name} needs a bucket; pass {flag.Name} s3://BUCKET/PREFIX");
 
         var folder = services.FullPath(location);
@@ -183,10 +164,10 @@ internal sealed class BackupOptions(Command command)
             : throw new CommandException($"{flag.Name} {folder}: no such folder");
     }
 
-    private StorageLocation ReadJournal(string location, ParseResult parsed, CliServices services)
+    private StorageLocation ReadJournal(string location)
     {
         if (location.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase))
-            return new StorageLocation { S3 = ReadS3(Journal, location[S3Scheme.Length..], parsed, services) };
+            return new StorageLocation { S3 = ReadS3(Journal, location[S3Scheme.Length..]) };
         if (location.Length == 0 || location.Contains("://", StringComparison.Ordinal))
             throw new CommandException("--journal: expected s3://BUCKET/PREFIX or a folder");
 
@@ -197,13 +178,13 @@ internal sealed class BackupOptions(Command command)
             : throw new CommandException($"--journal {folder}: no such folder; create it first");
     }
 
-    private S3Location ReadS3(Option flag, string bucketAndPrefix, ParseResult parsed, CliServices services)
+    private S3Location ReadS3(Option flag, string bucketAndPrefix)
     {
         var parts = bucketAndPrefix.Split('/', 2);
         var hasCredentials = parts[0].Contains(':', StringComparison.Ordinal);
         if (parts[0].Length == 0 || hasCredentials || parts[0].Contains('@', StringComparison.Ordinal))
             throw new CommandException($"{flag.Name}: expected s3://BUCKET/PREFIX, without a server or credentials");
-        if (parsed.GetValue(_serverSideEncryption) == "AES256" && parsed.GetValue(_kmsKeyId) is not null)
+        if (_serverSideEncryption.Value == "AES256" && _kmsKeyId.Value is not null)
             throw new CommandException(
                 "--kms-key-id cannot be used with AES256; pass --server-side-encryption aws:kms"
             );
@@ -211,14 +192,14 @@ internal sealed class BackupOptions(Command command)
         {
             Bucket = parts[0],
             Prefix = parts.ElementAtOrDefault(1) ?? "",
-            Endpoint = parsed.GetValue(_endpoint),
-            Region = parsed.GetValue(_region),
-            ForcePathStyle = parsed.GetValue(_virtualHosted) ? false : null,
-            ServerSideEncryption = parsed.GetValue(_serverSideEncryption),
-            KmsKeyId = parsed.GetValue(_kmsKeyId),
-            CaFile = ReadPath(_caFile, parsed, services),
-            AccessKeyIdFile = ReadPath(_accessKeyId, parsed, services),
-            SecretAccessKeyFile = ReadPath(_secretAccessKey, parsed, services),
+            Endpoint = _endpoint.Value,
+            Region = _region.Value,
+            ForcePathStyle = _virtualHosted.Value ? false : null,
+            ServerSideEncryption = _serverSideEncryption.Value,
+            KmsKeyId = _kmsKeyId.Value,
+            CaFile = ReadPath(_caFile),
+            AccessKeyIdFile = ReadPath(_accessKeyId),
+            SecretAccessKeyFile = ReadPath(_secretAccessKey),
         };
     }
 }

@@ -37,7 +37,7 @@ internal static class BackupRestoreCommand
             "Restore topics and the offsets of their consumer groups into missing or empty topics.",
             Help
         );
-        var target = new TargetClusterOptions(command);
+        var target = new TargetClusterOptions(command, services);
         var restore = new RestoreOptions(command);
         command.Add(options.Journal);
         var dryRun = command.AddFlag(
@@ -46,20 +46,20 @@ internal static class BackupRestoreCommand
         );
         var output = command.AddOutput("text", "json", "yaml");
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                var settings = restore.Read(parsed);
-                using var client = target.CreateClient(parsed, services, settings);
-                if (client is null && !parsed.GetValue(dryRun))
+                var settings = restore.Read();
+                using var client = target.CreateClient(settings);
+                if (client is null && !dryRun.Value)
                     throw TargetClusterOptions.Missing();
-                using var backup = await options.OpenForRestoreAsync(parsed, services, cancellationToken);
+                using var backup = await options.OpenForRestoreAsync(cancellationToken);
 
                 // This request is not retried, so that a wrong address or password fails immediately.
                 var cluster = client is null ? null : await client.DescribeAsync([], cancellationToken);
                 if (settings.Id.Length == 0 && cluster is not null)
                     settings = settings with { Id = RestoreIds.Derive(settings, cluster.ClusterId) };
-                var format = parsed.GetRequiredValue(output);
-                return client is null || parsed.GetValue(dryRun)
+                var format = output.Value;
+                return client is null || dryRun.Value
                     ? await PreviewAsync(services, backup.Repository, client, settings, format, cancellationToken)
                     : await RestoreAsync(services, backup.Repository, client, settings, format, cancellationToken);
             }

@@ -45,18 +45,18 @@ internal static class BackupVerifyCommand
             "Also compare every record of the last recovery point with the cluster that was backed up."
         );
         var output = command.AddOutput("text", "json", "yaml");
-        var cluster = new TargetClusterOptions(command, "that was backed up");
+        var cluster = new TargetClusterOptions(command, services, "that was backed up");
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                var hash = parsed.GetValue(expected);
+                var hash = expected.Value;
                 if (hash is not null && (hash.Length != 64 || !hash.All(char.IsAsciiHexDigit)))
                     throw new CommandException(
                         "--expect-hash: expected the 64 hexadecimal digits of a checkpoint's hash"
                     );
 
-                using var client = cluster.CreateClient(parsed, services);
-                if (parsed.GetValue(against) != (client is not null))
+                using var client = cluster.CreateClient();
+                if (against.Value != (client is not null))
                     throw new CommandException(
                         "to compare with Kafka, pass both --against-cluster and --bootstrap-servers"
                     );
@@ -65,7 +65,7 @@ internal static class BackupVerifyCommand
                 VerificationReport report;
                 try
                 {
-                    using var backup = await options.OpenAsync(parsed, services, cancellationToken);
+                    using var backup = await options.OpenAsync(cancellationToken);
                     if (client is not null)
                         source = await SourceComparison.RunAsync(
                             backup.Repository,
@@ -73,7 +73,7 @@ internal static class BackupVerifyCommand
                             services.Time,
                             cancellationToken
                         );
-                    var download = !parsed.GetValue(quick);
+                    var download = !quick.Value;
                     report = await BackupVerifier.VerifyAsync(backup.Repository, download, hash, cancellationToken);
                 }
                 catch (BackupException exception) when (Damage.Of(exception) is { } damage)
@@ -81,7 +81,7 @@ internal static class BackupVerifyCommand
                     report = new VerificationReport { Findings = [new BackupFinding(damage.Key, damage.Problem, [])] };
                 }
 
-                Write(services.Console, report, source, parsed.GetRequiredValue(output));
+                Write(services.Console, report, source, output.Value);
                 return report.IsIntact ? source?.Code ?? ExitCode.Success : ExitCode.Findings;
             }
         );

@@ -49,24 +49,24 @@ internal sealed class CreateOptions(Command command)
 
     /// <summary>Returns the settings, with an empty owner.</summary>
     /// <exception cref="CommandException">A flag is invalid.</exception>
-    public BackupSettings Read(ParseResult parsed) =>
+    public BackupSettings Read() =>
         new()
         {
             Owner = "",
-            Topics = _topics.Read(parsed),
-            Groups = _groups.Read(parsed),
-            SchemaTopics = SelectionOptions.Split(parsed.GetValue(_schemaTopics) ?? []),
+            Topics = _topics.Read(),
+            Groups = _groups.Read(),
+            SchemaTopics = SelectionOptions.Split(_schemaTopics.Values),
             Interval = RoundDuration,
-            Retention = ReadDuration(_retention, parsed),
-            Compress = parsed.GetValue(_compression) != "none",
-            MaxBytesPerSecond = parsed.GetValue(_rate) is { } rate ? RestoreOptions.ParseRate(rate) : null,
+            Retention = ReadDuration(_retention),
+            Compress = _compression.Value != "none",
+            MaxBytesPerSecond = _rate.Value is { } rate ? RestoreOptions.ParseRate(rate) : null,
         };
 
-    public TimeSpan ReadTimeout(ParseResult parsed) => ReadDuration(_timeout, parsed) ?? TimeSpan.FromMinutes(2);
+    public TimeSpan ReadTimeout() => ReadDuration(_timeout) ?? TimeSpan.FromMinutes(2);
 
-    public string? ReadCommit(ParseResult parsed)
+    public string? ReadCommit()
     {
-        if (parsed.GetValue(_commit) is not { } commit)
+        if (_commit.Value is not { } commit)
             return null;
         return commit.Length is >= 7 and <= 64 && commit.All(char.IsAsciiHexDigit)
             ? commit.ToLowerInvariant()
@@ -75,9 +75,9 @@ internal sealed class CreateOptions(Command command)
             );
     }
 
-    private static TimeSpan? ReadDuration(Option<string?> option, ParseResult parsed)
+    private static TimeSpan? ReadDuration(Option<string?> option)
     {
-        if (parsed.GetValue(option) is not { } text)
+        if (option.Value is not { } text)
             return null;
         return DurationText.TryParse(text) is { Ticks: > 0 } duration
             ? duration

@@ -73,32 +73,31 @@ internal sealed class RestoreOptions(Command command)
         command.AddText("--id", $"The ID of the restore. {note}", "ID");
 
     /// <exception cref="CommandException">The flag is missing.</exception>
-    public static string ReadRequiredId(Option<string?> option, ParseResult parsed)
+    public static string ReadRequiredId(Option<string?> option)
     {
-        var id = parsed.GetValue(option) ?? throw new CommandException("no restore is specified; pass --id");
+        var id = option.Value ?? throw new CommandException("no restore is specified; pass --id");
         RestoreIds.Check(id);
         return id;
     }
 
     /// <summary>Returns the settings. Their id is empty unless the flag gives one.</summary>
     /// <exception cref="CommandException">A flag is invalid.</exception>
-    public RestoreSettings Read(ParseResult parsed) =>
+    public RestoreSettings Read() =>
         new()
         {
-            Id = parsed.GetValue(_id) is null ? "" : ReadRequiredId(_id, parsed),
-            Point = ReadPoint(parsed),
-            Topics = _topics.Read(parsed),
-            Rename = [.. SelectionOptions.Split(parsed.GetValue(_rename) ?? []).Select(ParseRename)],
-            Groups = _groups.Read(parsed),
-            ActiveGroups =
-                parsed.GetValue(_activeGroups) == RemoveMembers ? ActiveGroups.RemoveMembers : ActiveGroups.Wait,
-            Acls = parsed.GetValue(_acls),
-            Quotas = parsed.GetValue(_quotas),
-            Schemas = !parsed.GetValue(_noSchemas),
-            Fence = !parsed.GetValue(_noFence),
-            AcceptRecordLoss = parsed.GetValue(_acceptLoss),
-            Compression = parsed.GetValue(_compression),
-            MaxBytesPerSecond = parsed.GetValue(_rate) is { } rate ? ParseRate(rate) : null,
+            Id = _id.Value is null ? "" : ReadRequiredId(_id),
+            Point = ReadPoint(),
+            Topics = _topics.Read(),
+            Rename = [.. SelectionOptions.Split(_rename.Values).Select(ParseRename)],
+            Groups = _groups.Read(),
+            ActiveGroups = _activeGroups.Value == RemoveMembers ? ActiveGroups.RemoveMembers : ActiveGroups.Wait,
+            Acls = _acls.Value,
+            Quotas = _quotas.Value,
+            Schemas = !_noSchemas.Value,
+            Fence = !_noFence.Value,
+            AcceptRecordLoss = _acceptLoss.Value,
+            Compression = _compression.Value,
+            MaxBytesPerSecond = _rate.Value is { } rate ? ParseRate(rate) : null,
         };
 
     private static TopicRename ParseRename(string text) =>
@@ -117,15 +116,15 @@ internal sealed class RestoreOptions(Command command)
             ? time
             : throw new CommandException($"--at-time {text}: expected a timestamp such as 2026-03-01T12:00:00Z");
 
-    private RestorePoint ReadPoint(ParseResult parsed)
+    private RestorePoint ReadPoint()
     {
-        if (new Option[] { _time, _checkpoint, _commit }.Count(option => parsed.GetResult(option) is not null) > 1)
+        if (new Option[] { _time, _checkpoint, _commit }.Count(option => option.IsSet) > 1)
             throw new CommandException("pass only one of --at-time, --at-checkpoint and --at-commit");
         return new RestorePoint
         {
-            Time = parsed.GetValue(_time) is { } time ? ParseTime(time) : null,
-            Checkpoint = parsed.GetValue(_checkpoint),
-            Commit = parsed.GetValue(_commit),
+            Time = _time.Value is { } time ? ParseTime(time) : null,
+            Checkpoint = _checkpoint.Value,
+            Commit = _commit.Value,
         };
     }
 }

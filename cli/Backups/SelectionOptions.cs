@@ -18,9 +18,9 @@ internal sealed class SelectionOptions(Command command, string noun)
         "PATTERN"
     );
 
-    public NameSelection Read(ParseResult parsed)
+    public NameSelection Read()
     {
-        var (include, exclude) = (parsed.GetValue(_include) ?? [], parsed.GetValue(_exclude) ?? []);
+        var (include, exclude) = (_include.Values, _exclude.Values);
         // A topic name has no comma, but a group name can.
         return noun == "topic"
             ? new NameSelection { Include = Split(include), Exclude = Split(exclude) }

@@ -10,7 +10,7 @@ namespace GitOpsKafka.Cli.Backups;
 
 /// <summary>The flags that connect to the cluster that a backup command works on.</summary>
 /// <param name="purpose">Completes "the cluster" in the help text.</param>
-internal sealed class TargetClusterOptions(Command command, string purpose = "to restore to")
+internal sealed class TargetClusterOptions(Command command, CliServices services, string purpose = "to restore to")
 {
     // There is no environment variable, because that of the audit commands names the cluster of the event topic.
     private readonly Option<string?> _bootstrap = command.AddText(
@@ -24,10 +24,10 @@ internal sealed class TargetClusterOptions(Command command, string purpose = "to
 
     /// <summary>Creates the client, or returns null if no cluster is specified. It connects on first use.</summary>
     /// <param name="restore">The restore that the cluster must support, if the client is for one.</param>
-    public ClusterClient? CreateClient(ParseResult parsed, CliServices services, RestoreSettings? restore = null)
+    public ClusterClient? CreateClient(RestoreSettings? restore = null)
     {
-        var properties = parsed.GetValue(_config) is { } config ? KafkaProperties.Read(config, services) : [];
-        var bootstrap = parsed.GetValue(_bootstrap) ?? properties.GetValueOrDefault(KafkaProperties.BootstrapServers);
+        var properties = _config.Value is { } config ? KafkaProperties.Read(config, services) : [];
+        var bootstrap = _bootstrap.Value ?? properties.GetValueOrDefault(KafkaProperties.BootstrapServers);
         if (string.IsNullOrEmpty(bootstrap))
             return null;
         if (restore is not null)

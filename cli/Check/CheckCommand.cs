@@ -33,17 +33,17 @@ internal static class CheckCommand
         );
         var pre = command.AddFlag("--pre", "Check only the prerequisites of an installation.");
         var output = command.AddOutput("text", "json", "yaml");
-        var target = new TargetOptions(command, hasTimeout: false);
+        var target = new TargetOptions(command, services, hasTimeout: false);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                using var access = target.Connect(parsed, services);
-                var installation = new LiveInstallation(access.Api, target.ReadNamespace(parsed));
-                var isPre = parsed.GetValue(pre);
+                using var access = target.Connect();
+                var installation = new LiveInstallation(access.Api, target.ReadNamespace());
+                var isPre = pre.Value;
                 if (DemoClient.Find(access.Api) is not null)
                 {
                     var ofDemo = await new DemoChecks(access, services.Time).RunAsync(isPre, cancellationToken);
-                    return Print(ofDemo, parsed.GetRequiredValue(output), services.Console);
+                    return Print(ofDemo, output.Value, services.Console);
                 }
 
                 var prerequisites = new PrerequisiteChecks(installation, access.Diagnostics)
@@ -58,7 +58,7 @@ internal static class CheckCommand
                     results.AddRange(await checks.RunAsync(cancellationToken));
                 }
 
-                return Print(results, parsed.GetRequiredValue(output), services.Console);
+                return Print(results, output.Value, services.Console);
             }
         );
         return command;

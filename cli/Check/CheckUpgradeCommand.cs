@@ -42,14 +42,12 @@ internal static class CheckUpgradeCommand
             "A comma-separated list of namespaces. Defaults to the namespace of the current context."
         );
         var allNamespaces = command.AddAllNamespaces();
-        var kubernetes = new KubernetesOptions(command);
+        var kubernetes = new KubernetesOptions(command, services);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                using var access = kubernetes.Connect(parsed, services);
-                var namespaces = parsed.GetValue(allNamespaces)
-                    ? null
-                    : parsed.GetValue(namespaceOption) ?? access.Namespace;
+                using var access = kubernetes.Connect();
+                var namespaces = allNamespaces.Value ? null : namespaceOption.Value ?? access.Namespace;
                 if (namespaces is not null && namespaces.Split(',').Any(string.IsNullOrWhiteSpace))
                     throw new CommandException("--namespace contains an empty name; use -A for all namespaces");
                 if (!await PassesAsync(access.Api, namespaces, services.Console, cancellationToken))

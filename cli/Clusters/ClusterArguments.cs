@@ -18,17 +18,13 @@ internal sealed class ClusterArguments(Command command)
 
     /// <returns>The live KafkaCluster.</returns>
     /// <exception cref="CommandException">The cluster does not exist.</exception>
-    public async Task<KubeObject> GetClusterAsync(
-        ParseResult parsed,
-        KubernetesAccess kubernetes,
-        CancellationToken cancellationToken
-    )
+    public async Task<KubeObject> GetClusterAsync(KubernetesAccess kubernetes, CancellationToken cancellationToken)
     {
-        var name = parsed.GetRequiredValue(_name);
+        var name = _name.Value;
         if (name.Split('/') is [var kind, var bareName] && KindNames.Find(kind)?.Type.Kind == KafkaCluster.KindName)
             name = bareName;
         var key = ResourceKey.TryParse(
-            $"{KafkaCluster.KindName}/{parsed.GetValue(_namespace) ?? kubernetes.Namespace}/{name}",
+            $"{KafkaCluster.KindName}/{_namespace.Value ?? kubernetes.Namespace}/{name}",
             out var parsedKey
         )
             ? parsedKey

@@ -52,24 +52,21 @@ internal static class ReplaceCommand
                 "DURATION"
             )
             .WithDefault("30m");
-        var kubernetesOptions = new KubernetesOptions(command);
+        var kubernetesOptions = new KubernetesOptions(command, services);
         var servers = new ServerAddressOption(command);
         var portForward = new PortForwardOption(command);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                var request = new ReplaceRequest(
-                    parsed.GetRequiredValue(node),
-                    CommonOptions.ParseTimeout(parsed.GetRequiredValue(timeout))
-                )
+                var request = new ReplaceRequest(node.Value, CommonOptions.ParseTimeout(timeout.Value))
                 {
-                    IsConfirmed = parsed.GetValue(yes),
-                    IsDryRun = parsed.GetValue(dryRun),
+                    IsConfirmed = yes.Value,
+                    IsDryRun = dryRun.Value,
                 };
-                using var kubernetes = kubernetesOptions.Connect(parsed, services);
-                var live = await cluster.GetClusterAsync(parsed, kubernetes, cancellationToken);
-                using var forwarder = services.Forwarder(() => kubernetes.Api, portForward.Read(parsed));
-                var routes = new ServerRoutes(servers.Read(parsed, ResourceKinds.ResourceOf(live.Key)), forwarder);
+                using var kubernetes = kubernetesOptions.Connect();
+                var live = await cluster.GetClusterAsync(kubernetes, cancellationToken);
+                using var forwarder = services.Forwarder(() => kubernetes.Api, portForward.Read());
+                var routes = new ServerRoutes(servers.Read(ResourceKinds.ResourceOf(live.Key)), forwarder);
                 var kafka = services.Kafka(kubernetes.Api, routes);
                 using var connections = kafka as IDisposable;
                 var handler = new ReplaceHandler(services, kubernetes.Api, kafka);

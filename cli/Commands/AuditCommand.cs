@@ -33,7 +33,7 @@ internal static class AuditCommand
     public static Command Create(CliServices services)
     {
         var command = new DocumentedCommand("audit", "Read and verify the audit log.", Help);
-        var logOptions = new AuditLogOptions(command, hasFile: true);
+        var logOptions = new AuditLogOptions(command, services, hasFile: true);
         command.ShareOptionsWith(
             AuditListCommand.Create(services, logOptions),
             AuditShowCommand.Create(services, logOptions),

@@ -32,11 +32,11 @@ internal static class AuditExportCommand
                 + "of each record.",
             Help
         );
-        var log = new AuditLogOpener(command, logOptions);
+        var log = new AuditLogOpener(command, services, logOptions);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
+                using var auditLog = await log.OpenAsync(cancellationToken);
                 var count = 0;
                 await foreach (var record in auditLog.Source.ReadSnapshotAsync(cancellationToken))
                 {

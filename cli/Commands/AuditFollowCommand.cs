@@ -36,13 +36,13 @@ internal static class AuditFollowCommand
         );
         var output = command.AddOutput("text", "json", "yaml");
         var filter = new AuditFilterOptions(command);
-        var log = new AuditLogOpener(command, logOptions);
+        var log = new AuditLogOpener(command, services, logOptions);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                var entryFilter = filter.Read(parsed, services.Time);
-                using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
-                var format = parsed.GetRequiredValue(output);
+                var entryFilter = filter.Read(services.Time);
+                using var auditLog = await log.OpenAsync(cancellationToken);
+                var format = output.Value;
                 await foreach (var record in auditLog.Source.FollowAsync(entryFilter.Since, cancellationToken))
                 {
                     if (EventCodec.Decode(record.Bytes) is DecodedEvent.Known known)

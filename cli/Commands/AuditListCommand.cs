@@ -47,19 +47,19 @@ internal static class AuditListCommand
         );
         var output = command.AddOutput("table", "json", "yaml", "name");
         var filter = new AuditFilterOptions(command);
-        var log = new AuditLogOpener(command, logOptions);
+        var log = new AuditLogOpener(command, services, logOptions);
         command.SetAction(RunAsync);
         return command;
 
-        async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
+        async Task<int> RunAsync(ParseResult _, CancellationToken cancellationToken)
         {
-            var includesRejected = parsed.GetValue(rejected);
-            if (includesRejected && (parsed.GetValue(open) || parsed.GetValue(output) == "name"))
+            var includesRejected = rejected.Value;
+            if (includesRejected && (open.Value || output.Value == "name"))
                 throw new CommandException(
                     "--include-rejected cannot be used with --open or -o name, because a rejection is not a change"
                 );
-            var entryFilter = filter.Read(parsed, services.Time);
-            using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
+            var entryFilter = filter.Read(services.Time);
+            using var auditLog = await log.OpenAsync(cancellationToken);
             var contents = await AuditLogContents.ReadAsync(auditLog.Source, entryFilter.Since, cancellationToken);
             if (entryFilter.Since is not null)
             {
@@ -70,13 +70,13 @@ internal static class AuditListCommand
 
             var changes = contents
                 .Changes()
-                .Where(change => entryFilter.Matches(change) && (!parsed.GetValue(open) || change.IsOpen))
+                .Where(change => entryFilter.Matches(change) && (!open.Value || change.IsOpen))
                 .ToList();
             var rejections = includesRejected
                 ? RejectionSummary.In(contents.Entries).Where(entryFilter.Matches).ToList()
                 : [];
             var console = services.Console;
-            var format = parsed.GetRequiredValue(output);
+            var format = output.Value;
             if (format == "table")
                 console.Write(ChangeTable.Lines(changes, rejections));
             else if (format == "name")

@@ -32,12 +32,12 @@ internal static class AuditShowCommand
         );
         var id = command.AddArgument("ID", "The id of the change, or a unique prefix of it.");
         var output = command.AddOutput("text", "json", "yaml");
-        var log = new AuditLogOpener(command, logOptions);
+        var log = new AuditLogOpener(command, services, logOptions);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
-                var prefix = parsed.GetRequiredValue(id);
+                using var auditLog = await log.OpenAsync(cancellationToken);
+                var prefix = id.Value;
                 var contents = await AuditLogContents.ReadAsync(auditLog.Source, null, cancellationToken);
                 var matches = contents
                     .Changes()
@@ -56,7 +56,7 @@ internal static class AuditShowCommand
                 }
 
                 var events = contents.EventsOf(change.History.ChangeId).ToList();
-                services.Console.WriteResult(parsed.GetRequiredValue(output), ChangeDocument.Of(change, events), () =>
+                services.Console.WriteResult(output.Value, ChangeDocument.Of(change, events), () =>
                     ChangeLines.Of(change, events)
                 );
                 return ExitCode.Success;

@@ -45,18 +45,18 @@ internal static class AuditStateCommand
         );
         var @namespace = command.AddNamespace("Show only resources in this namespace. Defaults to all namespaces.");
         var output = command.AddOutput("yaml", "json");
-        var log = new AuditLogOpener(command, logOptions);
+        var log = new AuditLogOpener(command, services, logOptions);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                var time = ParseTime(parsed.GetValue(at), services.Time.GetUtcNow());
-                var scope = parsed.GetValue(@namespace);
-                var query = parsed.GetValue(resource) is { } text
+                var time = ParseTime(at.Value, services.Time.GetUtcNow());
+                var scope = @namespace.Value;
+                var query = resource.Value is { } text
                     ? new PastStateQuery(time, AuditFilterOptions.ParseResource("resource", text, scope))
                     : new PastStateQuery(time, Namespace: scope);
-                using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
+                using var auditLog = await log.OpenAsync(cancellationToken);
                 var state = await query.RunAsync(auditLog.Source, cancellationToken);
-                services.Console.WriteDocument(parsed.GetRequiredValue(output), state);
+                services.Console.WriteDocument(output.Value, state);
                 return Summarize(services.Console, query, state);
             }
         );

@@ -50,18 +50,18 @@ internal static class AuditVerifyCommand
             "FILE"
         );
         var output = command.AddOutput("text", "json", "yaml");
-        var checkpointOptions = new CheckpointOptions(command);
-        var log = new AuditLogOpener(command, logOptions);
+        var checkpointOptions = new CheckpointOptions(command, services);
+        var log = new AuditLogOpener(command, services, logOptions);
         command.SetAction(RunAsync);
         return command;
 
-        async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
+        async Task<int> RunAsync(ParseResult _, CancellationToken cancellationToken)
         {
-            var savedHeads = parsed.GetValue(heads) is { } file
+            var savedHeads = heads.Value is { } file
                 ? await ReadHeadsAsync(services.FullPath(file), cancellationToken)
                 : [];
-            using var auditLog = await log.OpenAsync(parsed, services, cancellationToken);
-            var evidence = await checkpointOptions.ReadAsync(parsed, services, auditLog, cancellationToken);
+            using var auditLog = await log.OpenAsync(cancellationToken);
+            var evidence = await checkpointOptions.ReadAsync(auditLog, cancellationToken);
             var console = services.Console;
             var now = services.Time.GetUtcNow();
             AuditLogReport report;
@@ -84,7 +84,7 @@ internal static class AuditVerifyCommand
                 UnanchoredEvents = anchor.NewerEvents,
                 Checkpoint = checkpoint,
             };
-            console.WriteResult(parsed.GetRequiredValue(output), document, () => VerificationLines.Of(report));
+            console.WriteResult(output.Value, document, () => VerificationLines.Of(report));
             if (checkpoint is not null)
             {
                 foreach (var note in CheckpointLines.Notes(checkpoint))

@@ -27,9 +27,9 @@ internal static class CompletionCommand
         var command = new DocumentedCommand("completion", "Generate the completion script for a shell.", Help);
         var shell = command.AddArgument("SHELL", "The shell. One of: bash, zsh, fish.");
         shell.AcceptOnlyFromAmong("bash", "zsh", "fish");
-        command.SetAction(parsed =>
+        command.SetAction(_ =>
         {
-            services.Console.WriteData(CompletionScripts.For(parsed.GetRequiredValue(shell)));
+            services.Console.WriteData(CompletionScripts.For(shell.Value));
             return ExitCode.Success;
         });
         return command;

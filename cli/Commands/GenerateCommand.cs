@@ -40,10 +40,10 @@ internal static class GenerateCommand
             .AddOption<string>("--output", "The directory that contains manifests and docs.", "DIR")
             .WithDefault(".");
         command.SetAction(
-            (parsed, cancellationToken) =>
+            (_, cancellationToken) =>
             {
-                var root = parsed.GetRequiredValue(folder);
-                return parsed.GetValue(check)
+                var root = folder.Value;
+                return check.Value
                     ? CheckAsync(services, root, cancellationToken)
                     : WriteAsync(services, root, cancellationToken);
             }

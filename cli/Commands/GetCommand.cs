@@ -45,29 +45,20 @@ internal static class GetCommand
         var selector = command.AddText("--selector", "A label selector, such as team=payments.", "SELECTOR", "-l");
         var watch = command.AddFlag("--watch", "After listing the resources, watch for changes.", "-w");
         var output = command.AddOutput("table", "wide", "json", "yaml", "name");
-        var kubernetes = new KubernetesOptions(command);
+        var kubernetes = new KubernetesOptions(command, services);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                using var access = kubernetes.Connect(parsed, services);
-                var @namespace = parsed.GetValue(allNamespaces)
-                    ? null
-                    : parsed.GetValue(namespaceOption) ?? access.Namespace;
-                string[] words = parsed.GetValue(kind) is { } first ? [first, .. parsed.GetValue(names) ?? []] : [];
-                var request = GetRequest.Parse(words, @namespace, parsed.GetRequiredValue(output));
+                using var access = kubernetes.Connect();
+                var @namespace = allNamespaces.Value ? null : namespaceOption.Value ?? access.Namespace;
+                string[] words = kind.Value is { } first ? [first, .. names.Value ?? []] : [];
+                var request = GetRequest.Parse(words, @namespace, output.Value);
                 if (@namespace is null && !request.Names.IsEmpty)
                     throw new CommandException(
                         "a resource cannot be retrieved by name across all namespaces; use -n instead of -A"
                     );
-                var handler = new GetHandler(
-                    services,
-                    access.Api,
-                    request with
-                    {
-                        Selector = parsed.GetValue(selector),
-                    }
-                );
-                return parsed.GetValue(watch)
+                var handler = new GetHandler(services, access.Api, request with { Selector = selector.Value });
+                return watch.Value
                     ? await handler.WatchAsync(cancellationToken)
                     : await handler.ListAsync(cancellationToken);
             }

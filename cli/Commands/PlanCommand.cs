@@ -94,7 +94,7 @@ internal static class PlanCommand
         var details = command.AddFlag("--details", "List every generated object and every warning.");
         var failOn = FailureConditions.AddOption(command);
         var output = command.AddOutput("text", "json", "yaml", "name", "markdown");
-        var paths = new PathOptions(command);
+        var paths = new PathOptions(command, services);
         var prune = command.AddFlag(
             "--prune",
             $"{SharedSwitches.Prune.Help} By default, deletions are planned only if the input is a single directory. "
@@ -102,32 +102,32 @@ internal static class PlanCommand
         );
         var servers = new ServerAddressOption(command);
         var portForward = new PortForwardOption(command);
-        var kubernetes = new KubernetesOptions(command);
+        var kubernetes = new KubernetesOptions(command, services);
         var helm = new HelmFlags(command);
         command.SetAction(
-            (parsed, cancellationToken) =>
+            (_, cancellationToken) =>
                 new PlanHandler(
                     services,
                     new PlanRequest(
-                        paths.Read(parsed, services, parsed.GetValue(revision)),
-                        parsed.GetValue(revision),
-                        parsed.GetValue(namespaceOption),
-                        parsed.GetValue(source),
-                        parsed.GetValue(withKafka),
-                        servers.Read(parsed),
-                        parsed.GetResult(prune) is { Implicit: false } ? parsed.GetValue(prune) : null,
-                        kubernetes.Read(parsed, services),
-                        parsed.GetRequiredValue(output)
+                        paths.Read(revision.Value),
+                        revision.Value,
+                        namespaceOption.Value,
+                        source.Value,
+                        withKafka.Value,
+                        servers.Read(),
+                        prune.IsSet ? prune.Value : null,
+                        kubernetes.Read(),
+                        output.Value
                     )
                     {
-                        Base = parsed.GetValue(baseRevision),
-                        TrustsRestoreStorage = parsed.GetValue(trustStorage),
-                        TrustsConnectorConfig = parsed.GetValue(trustConnectors),
-                        ShowsDetails = parsed.GetValue(details),
-                        FailOn = FailureConditions.Parse(parsed.GetValue(failOn), parsed.GetValue(withKafka)),
-                        PortForward = portForward.Read(parsed),
-                        Helm = helm.Read(parsed),
-                        IsVerbose = parsed.GetValue<bool>(CommonOptions.VerboseName),
+                        Base = baseRevision.Value,
+                        TrustsRestoreStorage = trustStorage.Value,
+                        TrustsConnectorConfig = trustConnectors.Value,
+                        ShowsDetails = details.Value,
+                        FailOn = FailureConditions.Parse(failOn.Value, withKafka.Value),
+                        PortForward = portForward.Read(),
+                        Helm = helm.Read(),
+                        IsVerbose = command.IsVerbose,
                     }
                 ).RunAsync(cancellationToken)
         );

@@ -45,17 +45,15 @@ internal static class RemoveFinalizersCommand
             "--keep-protected",
             "Skip terminating resources that have deletion protection. Without the finalizer, they are deleted."
         );
-        var kubernetes = new KubernetesOptions(command);
+        var kubernetes = new KubernetesOptions(command, services);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                using var access = kubernetes.Connect(parsed, services);
-                var namespaces = parsed.GetValue(allNamespaces)
-                    ? null
-                    : parsed.GetValue(namespaceOption) ?? access.Namespace;
+                using var access = kubernetes.Connect();
+                var namespaces = allNamespaces.Value ? null : namespaceOption.Value ?? access.Namespace;
                 if (namespaces is not null && namespaces.Split(',').Any(string.IsNullOrWhiteSpace))
                     throw new CommandException("--namespace contains an empty name; use -A for all namespaces");
-                var keepsProtected = parsed.GetValue(keepProtected);
+                var keepsProtected = keepProtected.Value;
                 await RemoveAsync(access.Api, namespaces, keepsProtected, services.Console, cancellationToken);
                 return 0;
             }

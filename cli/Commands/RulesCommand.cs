@@ -31,7 +31,7 @@ internal static class RulesCommand
         var id = command.AddOptionalArgument("ID", "The id of a rule, such as KT-08.");
         id.CompletionSources.Add(_ => RuleCatalog.All.Select(rule => rule.Id).Distinct(StringComparer.Ordinal));
         var output = command.AddOutput("table", "json", "yaml");
-        command.SetAction(parsed => Run(services.Console, parsed.GetValue(id), parsed.GetRequiredValue(output)));
+        command.SetAction(_ => Run(services.Console, id.Value, output.Value));
         return command;
     }
 

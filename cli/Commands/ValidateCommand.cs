@@ -66,23 +66,23 @@ internal static class ValidateCommand
         );
         var strict = command.AddFlag("--strict", "Treat warnings as errors.");
         var output = command.AddOutput("text", "json", "yaml", "sarif", "junit");
-        var paths = new PathOptions(command);
+        var paths = new PathOptions(command, services);
         var helm = new HelmFlags(command);
         command.SetAction(
-            (parsed, cancellationToken) =>
+            (_, cancellationToken) =>
                 new ValidateHandler(services).RunAsync(
                     new ValidateRequest(
-                        paths.Read(parsed, services, parsed.GetValue(revision)),
-                        parsed.GetValue(among),
-                        parsed.GetValue(revision),
-                        parsed.GetValue(namespaceOption),
-                        parsed.GetValue(strict),
-                        parsed.GetRequiredValue(output)
+                        paths.Read(revision.Value),
+                        among.Value,
+                        revision.Value,
+                        namespaceOption.Value,
+                        strict.Value,
+                        output.Value
                     )
                     {
-                        Base = parsed.GetValue(baseRevision),
-                        Helm = helm.Read(parsed),
-                        IsVerbose = parsed.GetValue<bool>(CommonOptions.VerboseName),
+                        Base = baseRevision.Value,
+                        Helm = helm.Read(),
+                        IsVerbose = command.IsVerbose,
                     },
                     cancellationToken
                 )

@@ -18,9 +18,9 @@ internal static class VersionCommand
     {
         var command = new DocumentedCommand("version", "Print the client version and the supported API version.", Help);
         var output = command.AddOutput("text", "json", "yaml");
-        command.SetAction(parsed =>
+        command.SetAction(_ =>
         {
-            services.Console.WriteResult(parsed.GetRequiredValue(output), Document(), () =>
+            services.Console.WriteResult(output.Value, Document(), () =>
                 [StyledLine.Plain($"gitopskafka {ProductVersion.Number} ({ResourceKinds.ApiVersion})")]
             );
             return ExitCode.Success;

@@ -29,22 +29,22 @@ internal static class OffsetsCommand
     {
         var command = new DocumentedCommand("offsets", "Print the offsets of a connector.", Help);
         var output = command.AddOutput("yaml", "json");
-        var resource = new ResourceArguments(command);
+        var resource = new ResourceArguments(command, services);
         var servers = new ServerAddressOption(command);
         var portForward = new PortForwardOption(command);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                using var kubernetes = resource.Connect(parsed, services);
-                var connector = await GetAsync(kubernetes.Api, resource.Read(parsed, kubernetes)!, cancellationToken);
-                using var forwarder = services.Forwarder(() => kubernetes.Api, portForward.Read(parsed));
-                var routes = new ServerRoutes(servers.Read(parsed, connector.ConnectKey), forwarder);
+                using var kubernetes = resource.Connect();
+                var connector = await GetAsync(kubernetes.Api, resource.Read(kubernetes)!, cancellationToken);
+                using var forwarder = services.Forwarder(() => kubernetes.Api, portForward.Read());
+                var routes = new ServerRoutes(servers.Read(connector.ConnectKey), forwarder);
                 var connects = services.Connects(kubernetes.Api, routes);
                 using var owner = connects as IDisposable;
                 var offsets = await connects
                     .For(connector.ConnectKey)
                     .DescribeOffsetsAsync(connector.ConnectorName, cancellationToken);
-                services.Console.WriteDocument(parsed.GetRequiredValue(output), new { offsets });
+                services.Console.WriteDocument(output.Value, new { offsets });
                 return ExitCode.Success;
             }
         );

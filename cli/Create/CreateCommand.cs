@@ -65,27 +65,27 @@ internal static class CreateCommand
             "Topic configuration. Milliseconds and bytes can have a unit.",
             "KEY=VALUE"
         );
-        var common = new ManifestOptions(command);
+        var common = new ManifestOptions(command, services);
         command.SetAction(
-            (parsed, cancellationToken) =>
+            (_, cancellationToken) =>
             {
                 var settings = new TopicSettings();
-                settings.AddConfig(config.Name, ManifestOptions.ReadPairs(parsed, config));
-                settings.AddRetention(retention.Name, parsed.GetValue(retention));
-                settings.AddRetentionBytes(retentionBytes.Name, parsed.GetValue(retentionBytes));
+                settings.AddConfig(config.Name, ManifestOptions.ReadPairs(config));
+                settings.AddRetention(retention.Name, retention.Value);
+                settings.AddRetentionBytes(retentionBytes.Name, retentionBytes.Value);
                 if (settings.Errors is [var error, ..])
                     throw new CommandException(error);
 
-                var topic = new TopicTemplate(parsed.GetRequiredValue(name))
+                var topic = new TopicTemplate(name.Value)
                 {
-                    Partitions = parsed.GetValue(partitions),
-                    ReplicationFactor = parsed.GetValue(factor),
+                    Partitions = partitions.Value,
+                    ReplicationFactor = factor.Value,
                     Config = settings.Config,
                 };
                 var edit = new ManifestEdit(KafkaTopic.KindName, topic.Name, topic.ToManifest, (_, _) =>
                     new(topic.ToSpec(), [])
                 );
-                return new CreateHandler(services, common.Read(parsed, services)).RunAsync(edit, cancellationToken);
+                return new CreateHandler(services, common.Read()).RunAsync(edit, cancellationToken);
             }
         );
         return command;
@@ -114,23 +114,23 @@ internal static class CreateCommand
             )
             .AcceptOnlyFromAmong("scram-sha-512", "mtls");
         var role = new RoleOptions(command);
-        var common = new ManifestOptions(command);
+        var common = new ManifestOptions(command, services);
         command.SetAction(
-            (parsed, cancellationToken) =>
+            (_, cancellationToken) =>
             {
-                var type = parsed.GetValue(authentication);
-                var user = new UserTemplate(parsed.GetRequiredValue(name))
+                var type = authentication.Value;
+                var user = new UserTemplate(name.Value)
                 {
                     Authentication =
                         type is null ? null
                         : type == "mtls" ? ListenerAuthenticationType.Mtls
                         : ListenerAuthenticationType.ScramSha512,
-                    Access = role.Read(parsed),
+                    Access = role.Read(),
                 };
                 var edit = new ManifestEdit(KafkaUser.KindName, user.Name, user.ToManifest, (existing, cluster) =>
                     PatchUser(existing, cluster, user.Access, type)
                 );
-                return new CreateHandler(services, common.Read(parsed, services)).RunAsync(edit, cancellationToken);
+                return new CreateHandler(services, common.Read()).RunAsync(edit, cancellationToken);
             }
         );
         return command;
@@ -152,19 +152,16 @@ internal static class CreateCommand
         );
         var name = command.AddArgument("USER", "The name of a user whose manifest exists.");
         var role = new RoleOptions(command);
-        var common = new ManifestOptions(command);
+        var common = new ManifestOptions(command, services);
         command.SetAction(
-            (parsed, cancellationToken) =>
+            (_, cancellationToken) =>
             {
-                var access = role.Read(parsed)
+                var access = role.Read()
                     ?? throw new CommandException("--role is required: producer, consumer or streams");
-                var edit = new ManifestEdit(
-                    KafkaUser.KindName,
-                    parsed.GetRequiredValue(name),
-                    null,
-                    (existing, cluster) => PatchUser(existing, cluster, access, null)
+                var edit = new ManifestEdit(KafkaUser.KindName, name.Value, null, (existing, cluster) =>
+                    PatchUser(existing, cluster, access, null)
                 );
-                return new CreateHandler(services, common.Read(parsed, services)).RunAsync(edit, cancellationToken);
+                return new CreateHandler(services, common.Read()).RunAsync(edit, cancellationToken);
             }
         );
         return command;

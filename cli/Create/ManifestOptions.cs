@@ -6,7 +6,7 @@ using GitOpsKafka.Cli.Observed;
 namespace GitOpsKafka.Cli.Create;
 
 /// <summary>The flags that all <c>create</c> commands have.</summary>
-internal sealed partial class ManifestOptions(Command command)
+internal sealed partial class ManifestOptions(Command command, CliServices services)
 {
     private readonly Option<string?> _namespace = command.AddNamespace(
         "The namespace of the resource. Defaults to the only namespace that the topics and users in the directory have."
@@ -64,21 +64,17 @@ internal sealed partial class ManifestOptions(Command command)
         "Print what would change, and change nothing. The output is the new content of the file."
     );
 
-    private readonly KubernetesOptions _kubernetes = new(command);
+    private readonly KubernetesOptions _kubernetes = new(command, services);
 
     public static Option<string[]> AddRepeated(Command command, string name, string description, string helpName) =>
         command.AddOption<string[]>(name, $"{description} Can be repeated.", helpName);
 
     /// <param name="allowsLists">Whether an argument can have several pairs, as in <c>a=1,b=2</c>.</param>
     /// <exception cref="CommandException">An item has no key.</exception>
-    public static Dictionary<string, string> ReadPairs(
-        ParseResult parsed,
-        Option<string[]> option,
-        bool allowsLists = true
-    )
+    public static Dictionary<string, string> ReadPairs(Option<string[]> option, bool allowsLists = true)
     {
         var pairs = new Dictionary<string, string>(StringComparer.Ordinal);
-        var arguments = parsed.GetValue(option) ?? [];
+        var arguments = option.Values;
         foreach (var item in allowsLists ? arguments.SelectMany(list => PairSeparator().Split(list)) : arguments)
         {
             if (item.Split('=', 2) is not [{ Length: > 0 } key, var value])
@@ -88,19 +84,15 @@ internal sealed partial class ManifestOptions(Command command)
         return pairs;
     }
 
-    public CreateRequest Read(ParseResult parsed, CliServices services) =>
-        new(
-            parsed.GetValue(_directory) ?? ".",
-            ReadPairs(parsed, _labels),
-            ReadPairs(parsed, _annotations, allowsLists: false)
-        )
+    public CreateRequest Read() =>
+        new(_directory.Value ?? ".", ReadPairs(_labels), ReadPairs(_annotations, allowsLists: false))
         {
-            Namespace = parsed.GetValue(_namespace),
-            Cluster = parsed.GetValue(_cluster),
-            File = parsed.GetValue(_file),
-            Among = parsed.GetValue(_among),
-            Kubernetes = parsed.GetValue(_offline) ? null : _kubernetes.Read(parsed, services),
-            IsDryRun = parsed.GetValue(_dryRun),
+            Namespace = _namespace.Value,
+            Cluster = _cluster.Value,
+            File = _file.Value,
+            Among = _among.Value,
+            Kubernetes = _offline.Value ? null : _kubernetes.Read(),
+            IsDryRun = _dryRun.Value,
         };
 
     /// <summary>Matches a comma that a key follows, so that <c>cleanup.policy=compact,delete</c> stays whole.</summary>

@@ -40,17 +40,17 @@ internal sealed class RoleOptions(Command command)
 
     /// <returns>Null if none of the flags is set.</returns>
     /// <exception cref="CommandException">The flags do not fit the role.</exception>
-    public AccessTemplate? Read(ParseResult parsed)
+    public AccessTemplate? Read()
     {
-        var role = parsed.GetValue(_role);
+        var role = _role.Value;
         var access = new AccessTemplate(
             Enum.Parse<AccessRole>(role ?? "producer", ignoreCase: true),
-            ReadTopics(parsed, _topics)
+            ReadTopics(_topics)
         )
         {
-            Group = parsed.GetValue(_group),
-            TransactionalId = parsed.GetValue(_transactionalId),
-            OutputTopics = ReadTopics(parsed, _outputs),
+            Group = _group.Value,
+            TransactionalId = _transactionalId.Value,
+            OutputTopics = ReadTopics(_outputs),
         };
         if (role is null)
             return access is { Topics.Count: 0, Group: null, TransactionalId: null, OutputTopics.Count: 0 }
@@ -63,6 +63,6 @@ internal sealed class RoleOptions(Command command)
             : access;
     }
 
-    private static string[] ReadTopics(ParseResult parsed, Option<string[]> option) =>
-        [.. (parsed.GetValue(option) ?? []).SelectMany(AccessTemplate.SplitTopics)];
+    private static string[] ReadTopics(Option<string[]> option) =>
+        [.. option.Values.SelectMany(AccessTemplate.SplitTopics)];
 }

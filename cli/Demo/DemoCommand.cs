@@ -49,24 +49,23 @@ internal static class DemoCommand
                 + "The demo cleans up when it ends.",
             Help
         );
-        var options = new DemoOptions(command);
-        command.SetAction((parsed, cancellationToken) => RunAsync(services, options, parsed, cancellationToken));
+        var options = new DemoOptions(command, services);
+        command.SetAction((_, cancellationToken) => RunAsync(services, options, cancellationToken));
         return command;
     }
 
     private static async Task<int> RunAsync(
         CliServices services,
         DemoOptions options,
-        ParseResult parsed,
         CancellationToken cancellationToken
     )
     {
-        var port = options.ReadPort(parsed);
-        var isServed = parsed.GetValue(options.Serve) && !parsed.GetValue(options.Cluster);
-        var repository = options.Trial.Read(parsed, services, isServed);
+        var port = options.ReadPort();
+        var isServed = options.Serve.Value && !options.Cluster.Value;
+        var repository = options.Trial.Read(isServed);
         if (isServed)
             return await new ServeHandler(services).RunAsync(repository, port, cancellationToken);
-        if (!parsed.GetValue(options.Cluster))
+        if (!options.Cluster.Value)
         {
             await using var embedded = new EmbeddedPlatform(services.Time);
             return await RunScenarioAsync(
@@ -80,13 +79,13 @@ internal static class DemoCommand
             );
         }
 
-        var target = options.ReadTarget(parsed, services);
+        var target = options.ReadTarget();
         using var kubernetes = services.Kubernetes(target);
         DemoClient.RequireRealCluster(kubernetes.Api, "runs no real brokers");
         await using var cluster = new ClusterPlatform(
             target.Kubeconfig,
             target.Context,
-            parsed.GetRequiredValue(options.Namespace),
+            options.Namespace.Value,
             kubernetes.Api,
             services.Time
         );
@@ -96,7 +95,7 @@ internal static class DemoCommand
             {
                 Kubernetes = _ => services.Kubernetes(target),
             },
-            parsed.GetValue(options.Serve) ? () => ServeAsync(cluster, services, cancellationToken) : null,
+            options.Serve.Value ? () => ServeAsync(cluster, services, cancellationToken) : null,
             cancellationToken
         );
     }

@@ -7,7 +7,7 @@ using GitOpsKafka.Standalone.Demo.Serving;
 namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>The options of <c>demo</c>.</summary>
-internal sealed class DemoOptions(Command command)
+internal sealed class DemoOptions(Command command, CliServices services)
 {
     public Option<bool> Serve { get; } =
         command.AddFlag(
@@ -50,21 +50,21 @@ internal sealed class DemoOptions(Command command)
     public Option<string?> Context { get; } =
         command.AddText("--context", "With --cluster, the name of the kubeconfig context to use.", "NAME");
 
-    public TrialOptions Trial { get; } = new(command);
+    public TrialOptions Trial { get; } = new(command, services);
 
     /// <returns>Null if the user did not choose a port.</returns>
     /// <exception cref="CommandException">The port is invalid, or the demo has no console.</exception>
-    public int? ReadPort(ParseResult parsed)
+    public int? ReadPort()
     {
-        if (parsed.GetValue(Port) is not { } port)
+        if (Port.Value is not { } port)
             return null;
-        if (!parsed.GetValue(Serve) || parsed.GetValue(Cluster))
+        if (!Serve.Value || Cluster.Value)
             throw new CommandException("--port requires --serve, and cannot be used with --cluster");
         if (port is < 0 or > IPEndPoint.MaxPort)
             throw new CommandException($"--port {port}: expected a number from 0 to {IPEndPoint.MaxPort}");
         return port;
     }
 
-    public KubernetesTarget ReadTarget(ParseResult parsed, CliServices services) =>
-        new(parsed.GetValue(Kubeconfig) is { } file ? services.FullPath(file) : null, parsed.GetValue(Context));
+    public KubernetesTarget ReadTarget() =>
+        new(Kubeconfig.Value is { } file ? services.FullPath(file) : null, Context.Value);
 }

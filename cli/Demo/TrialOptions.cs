@@ -5,7 +5,7 @@ using GitOpsKafka.Standalone.Demo.Trial;
 namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>The options of <c>demo</c> that select the user's repository. They match those of the reconciler.</summary>
-internal sealed class TrialOptions(Command command)
+internal sealed class TrialOptions(Command command, CliServices services)
 {
     private static readonly Switch[] Flags =
     [
@@ -33,12 +33,12 @@ internal sealed class TrialOptions(Command command)
     /// <param name="isAllowed">Whether the other options select the served simulation.</param>
     /// <returns>Null if the user passed no repository.</returns>
     /// <exception cref="CommandException">An option is invalid.</exception>
-    public TrialRepository? Read(ParseResult parsed, CliServices services, bool isAllowed)
+    public TrialRepository? Read(bool isAllowed)
     {
-        var helm = _helm.Read(parsed);
+        var helm = _helm.Read();
         List<(Switch Flag, string? Value)> values =
         [
-            .. Flags.Zip(_options.Select(option => parsed.GetValue(option))),
+            .. Flags.Zip(_options.Select(option => option.Value)),
             (SharedSwitches.HelmValuesFiles, helm.ValuesFiles),
             (SharedSwitches.HelmValues, helm.Values),
             (SharedSwitches.HelmReleaseName, helm.ReleaseName),

@@ -7,7 +7,7 @@ namespace GitOpsKafka.Cli.Desired;
 /// <summary>
 /// The input of <c>validate</c> and <c>plan</c>: paths as arguments, or with <c>-f</c> and <c>-k</c> as in kubectl.
 /// </summary>
-internal sealed class PathOptions(Command command)
+internal sealed class PathOptions(Command command, CliServices services)
 {
     private readonly Argument<string[]> _paths = AddPaths(command);
 
@@ -28,9 +28,9 @@ internal sealed class PathOptions(Command command)
     /// <returns>At least one path.</returns>
     /// <param name="revision">Null for the working tree, in which the directories of <c>-k</c> are checked.</param>
     /// <exception cref="CommandException">A directory of <c>-k</c> has no kustomization.</exception>
-    public string[] Read(ParseResult parsed, CliServices services, string? revision)
+    public string[] Read(string? revision)
     {
-        var kustomizations = parsed.GetValue(_kustomizations) ?? [];
+        var kustomizations = _kustomizations.Values;
         foreach (var directory in revision is null ? kustomizations : [])
         {
             if (!RenderMarker.Kustomizations.Any(name => File.Exists(Path.Join(services.FullPath(directory), name))))
@@ -39,7 +39,7 @@ internal sealed class PathOptions(Command command)
                 );
         }
 
-        string[] paths = [.. parsed.GetValue(_paths) ?? [], .. parsed.GetValue(_files) ?? [], .. kustomizations];
+        string[] paths = [.. _paths.Value ?? [], .. _files.Values, .. kustomizations];
         return paths.Length > 0 ? paths : ["."];
     }
 

@@ -33,7 +33,7 @@ internal static class DocsCommand
             "The path or name of a page. To print one section, append # and its anchor."
         );
         page.CompletionSources.Add(_ => EmbeddedManual.Pages.AsEnumerable());
-        command.SetAction(parsed => Run(services, parsed.GetValue(page) ?? "README.md"));
+        command.SetAction(_ => Run(services, page.Value ?? "README.md"));
         return command;
     }
 

@@ -33,7 +33,7 @@ internal static class ReasonsCommand
         var name = command.AddOptionalArgument("NAME", "The reason of a condition or an event, such as NameTaken.");
         name.CompletionSources.Add(_ => Names());
         var output = command.AddOutput("table", "json", "yaml");
-        command.SetAction(parsed => Run(services, parsed.GetValue(name), parsed.GetRequiredValue(output)));
+        command.SetAction(_ => Run(services, name.Value, output.Value));
         return command;
     }
 

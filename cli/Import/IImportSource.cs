@@ -1,4 +1,3 @@
-using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Import;
 
@@ -16,5 +15,5 @@ internal interface IImportSource
 
     /// <param name="namespace">The valid value of <c>--namespace</c>, or null if it is not set.</param>
     /// <exception cref="CommandException">An option is invalid, or the input cannot be read.</exception>
-    Task<ImportResult> ReadAsync(ParseResult parsed, string? @namespace, CancellationToken cancellationToken);
+    Task<ImportResult> ReadAsync(string? @namespace, CancellationToken cancellationToken);
 }

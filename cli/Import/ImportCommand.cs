@@ -66,19 +66,19 @@ internal sealed class ImportCommand(Command command, CliServices services)
             _owners[option] = source;
     }
 
-    private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
+    private async Task<int> RunAsync(ParseResult _, CancellationToken cancellationToken)
     {
-        var source = SelectSource(parsed);
-        var directory = parsed.GetRequiredValue(_directory);
+        var source = SelectSource();
+        var directory = _directory.Value;
         if (directory is "" or "-" || File.Exists(services.FullPath(directory)))
             throw new CommandException($"\"{directory}\" is not a directory; pass the directory for the manifests");
-        var @namespace = parsed.GetValue(_namespace);
+        var @namespace = _namespace.Value;
         if (@namespace is not null && !ResourceNames.IsValidLabel(@namespace))
             throw new CommandException(
                 $"--namespace {@namespace}: must be at most 63 lowercase letters, digits and '-'"
             );
 
-        var result = await source.ReadAsync(parsed, @namespace, cancellationToken);
+        var result = await source.ReadAsync(@namespace, cancellationToken);
         var namespaces = result.Manifests.Select(manifest => manifest.Namespace).Distinct(StringComparer.Ordinal);
         var onlyNamespace = namespaces.ToList() is [var only] ? only : null;
         var existing = ExistingManifests.Read(services.FullPath(directory), onlyNamespace);
@@ -86,22 +86,22 @@ internal sealed class ImportCommand(Command command, CliServices services)
         if (StreamsTopics.Describe(result.Manifests) is { } note)
             result.Notes.Add(note);
         var files = ManifestRenderer.Render(result.Manifests);
-        if (parsed.GetValue(_overwrite))
+        if (_overwrite.Value)
             existing.CheckCanOverwrite(files.Select(file => file.Path));
-        var isDryRun = parsed.GetValue(_dryRun);
-        var output = new OutputDirectory(services.FullPath(directory), parsed.GetValue(_overwrite), isDryRun);
+        var isDryRun = _dryRun.Value;
+        var output = new OutputDirectory(services.FullPath(directory), _overwrite.Value, isDryRun);
         var report = ImportDocument.Of(result, files, await output.WriteAsync(files, cancellationToken), isDryRun);
 
-        services.Console.WriteResult(parsed.GetRequiredValue(_output), report, () => ImportLines.Of(report, directory));
+        services.Console.WriteResult(_output.Value, report, () => ImportLines.Of(report, directory));
         return report.Complete ? ExitCode.Success : ExitCode.Findings;
     }
 
-    private IImportSource SelectSource(ParseResult parsed)
+    private IImportSource SelectSource()
     {
-        var selected = _owners.Values.First(source => source.Name == parsed.GetRequiredValue(_from));
+        var selected = _owners.Values.First(source => source.Name == _from.Value);
         foreach (var (option, owner) in _owners)
         {
-            if (owner != selected && parsed.GetResult(option) is { Implicit: false })
+            if (owner != selected && option.IsSet)
                 throw new CommandException($"{option.Name} can be used only with --from {owner.Name}");
         }
 

@@ -44,20 +44,18 @@ internal sealed class KafkaImport(Command command, CliServices services)
         "Also import the internal topics of vendors, schema registries, Kafka Connect and MirrorMaker."
     );
 
-    public bool IsRequested(ParseResult parsed) =>
-        (parsed.GetValue(_bootstrap) ?? parsed.GetValue(_config)) is not null;
+    public bool IsRequested() => (_bootstrap.Value ?? _config.Value) is not null;
 
     /// <exception cref="CommandException">An option is invalid, or Kafka did not respond.</exception>
     public async Task AddAsync(
-        ParseResult parsed,
         ImportScope scope,
         TimeSpan timeout,
         ImportResult result,
         CancellationToken cancellationToken
     )
     {
-        var (connection, files) = ReadConnection(parsed);
-        var provider = parsed.GetValue(_provider) is { } name
+        var (connection, files) = ReadConnection();
+        var provider = _provider.Value is { } name
             ? Enum.Parse<KafkaProvider>(name)
             : ClusterImporter.DetectProvider(connection.BootstrapServers);
         var admin = services.UnmanagedKafka(connection, timeout);
@@ -72,7 +70,7 @@ internal sealed class KafkaImport(Command command, CliServices services)
             if (scope.Filter.MayInclude(ObjectType.User))
                 await AddUsersAsync(admin, new UserImporter(scope, provider, result), cancellationToken);
             if (topics is not null)
-                AddTopics(await topics, new TopicImporter(scope, parsed.GetValue(_includeInternal), result), result);
+                AddTopics(await topics, new TopicImporter(scope, _includeInternal.Value, result), result);
         }
         catch (ServerApiException failure)
         {
@@ -106,10 +104,10 @@ internal sealed class KafkaImport(Command command, CliServices services)
             result.Notes.Add("Kafka hides the topics on which you lack Describe, so this report cannot list them.");
     }
 
-    private (ResolvedConnection Connection, ClientFiles Files) ReadConnection(ParseResult parsed)
+    private (ResolvedConnection Connection, ClientFiles Files) ReadConnection()
     {
-        var path = parsed.GetValue(_config);
-        var bootstrap = parsed.GetValue(_bootstrap);
+        var path = _config.Value;
+        var bootstrap = _bootstrap.Value;
 
         // The error for another malformed address would print the credentials.
         if (bootstrap?.Contains('@') == true)
@@ -120,7 +118,7 @@ internal sealed class KafkaImport(Command command, CliServices services)
                 ? new Dictionary<string, string>(StringComparer.Ordinal)
                 : ClientPropertiesFile.Read(services.FullPath(path));
             var connection = ClientPropertiesResolver.Resolve(properties, bootstrap);
-            if (parsed.GetValue(_serverName) is { } serverName)
+            if (_serverName.Value is { } serverName)
                 connection = WithServerName(connection, serverName);
             return (connection, ClientFiles.Of(properties, connection));
         }

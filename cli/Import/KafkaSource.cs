@@ -52,29 +52,25 @@ internal sealed class KafkaSource(Command command, CliServices services) : IImpo
 
     public string Name => "kafka";
 
-    public async Task<ImportResult> ReadAsync(
-        ParseResult parsed,
-        string? @namespace,
-        CancellationToken cancellationToken
-    )
+    public async Task<ImportResult> ReadAsync(string? @namespace, CancellationToken cancellationToken)
     {
-        var (registry, connect) = (_registry.Read(parsed), _connect.Read(parsed));
-        if (!_kafka.IsRequested(parsed) && registry is null && connect is null)
+        var (registry, connect) = (_registry.Read(), _connect.Read());
+        if (!_kafka.IsRequested() && registry is null && connect is null)
         {
             throw new CommandException(
                 "specify what to import with --bootstrap-servers, --kafka-config, --registry-url or --connect-url"
             );
         }
 
-        var scope = ReadScope(parsed, @namespace ?? DefaultNamespace);
-        var timeout = ReadTimeout(parsed);
+        var scope = ReadScope(@namespace ?? DefaultNamespace);
+        var timeout = ReadTimeout();
 
         var result = new ImportResult();
         result.NextSteps.Add(
             new NextStep("Create the namespace if it does not exist.", $"kubectl create namespace {scope.Namespace}")
         );
-        if (_kafka.IsRequested(parsed))
-            await _kafka.AddAsync(parsed, scope, timeout, result, cancellationToken);
+        if (_kafka.IsRequested())
+            await _kafka.AddAsync(scope, timeout, result, cancellationToken);
         var serviceImport = new ServiceImport(scope, timeout, services.Time, result);
         if (registry is not null)
             await serviceImport.AddRegistryAsync(registry, cancellationToken);
@@ -91,22 +87,22 @@ internal sealed class KafkaSource(Command command, CliServices services) : IImpo
         return result;
     }
 
-    private ImportScope ReadScope(ParseResult parsed, string @namespace)
+    private ImportScope ReadScope(string @namespace)
     {
-        var name = parsed.GetValue(_name) ?? DefaultName;
+        var name = _name.Value ?? DefaultName;
         if (!ResourceNames.IsValidLabel(name))
             throw new CommandException($"--name {name}: must be at most 63 lowercase letters, digits and '-'");
         return new ImportScope(
             @namespace,
             name,
-            parsed.GetValue(_mode) is { } mode ? Enum.Parse<ManagementMode>(mode) : ManagementMode.Observe,
-            new NameFilter(parsed.GetValue(_includes) ?? [], parsed.GetValue(_excludes) ?? [])
+            _mode.Value is { } mode ? Enum.Parse<ManagementMode>(mode) : ManagementMode.Observe,
+            new NameFilter(_includes.Values, _excludes.Values)
         );
     }
 
-    private TimeSpan ReadTimeout(ParseResult parsed)
+    private TimeSpan ReadTimeout()
     {
-        var text = parsed.GetValue(_timeout) ?? DefaultTimeout;
+        var text = _timeout.Value ?? DefaultTimeout;
         var timeout = GoDuration.TryParse(text) ?? throw new CommandException($"--timeout {text}: {GoDuration.Hint}");
         return timeout >= TimeSpan.FromSeconds(1) && timeout <= TimeSpan.FromHours(1)
             ? timeout

@@ -40,10 +40,10 @@ internal sealed class ServiceOptions(Command command, string prefix, string serv
 
     /// <returns>Null if the server is not imported.</returns>
     /// <exception cref="CommandException">An option, a variable or a file is invalid.</exception>
-    public ServiceAccess? Read(ParseResult parsed)
+    public ServiceAccess? Read()
     {
-        var hasFiles = (parsed.GetValue(_ca) ?? parsed.GetValue(_certificate)) is not null;
-        var text = parsed.GetValue(_url);
+        var hasFiles = (_ca.Value ?? _certificate.Value) is not null;
+        var text = _url.Value;
 
         // The value is not printed, because it may contain credentials.
         var url = text is null ? null : HttpConnectionRules.ParseUrl(text);
@@ -54,22 +54,22 @@ internal sealed class ServiceOptions(Command command, string prefix, string serv
         if (url is null)
             return null;
         var credentials = ReadCredentials();
-        if (credentials is not null && CleartextCredentials.IsExposed(url) && !parsed.GetValue(_allowCleartext))
+        if (credentials is not null && CleartextCredentials.IsExposed(url) && !_allowCleartext.Value)
         {
             throw new CommandException(
                 $"{_url.Name} would send the credentials without TLS; use an HTTPS URL, or pass {_allowCleartext.Name}"
             );
         }
 
-        var (ca, certificate) = (FindFile(parsed, _ca), FindFile(parsed, _certificate));
+        var (ca, certificate) = (FindFile(_ca), FindFile(_certificate));
         var connection = new ResolvedHttpConnection(url, hasFiles ? ReadTls(ca, certificate) : null, credentials);
         return new ServiceAccess(prefix, server, connection, ca, certificate);
     }
 
     private static string VariableOf(string prefix, string name) => $"GITOPSKAFKA_{prefix.ToUpperInvariant()}_{name}";
 
-    private PkiFile? FindFile(ParseResult parsed, Option<string?> option) =>
-        parsed.GetValue(option) is { } path
+    private PkiFile? FindFile(Option<string?> option) =>
+        option.Value is { } path
             ? PkiFile.Find(services.FullPath(path)) ?? throw new CommandException($"{option.Name} {path}: no such file")
             : null;
 

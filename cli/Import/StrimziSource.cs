@@ -49,21 +49,17 @@ internal sealed partial class StrimziSource(Command command, CliServices service
 
     private readonly Option<bool> _allNamespaces = command.AddAllNamespaces();
     private readonly HelmFlags _helm = new(command);
-    private readonly KubernetesOptions _kubernetes = new(command);
+    private readonly KubernetesOptions _kubernetes = new(command, services);
 
     public string Name => "strimzi";
 
-    public async Task<ImportResult> ReadAsync(
-        ParseResult parsed,
-        string? @namespace,
-        CancellationToken cancellationToken
-    )
+    public async Task<ImportResult> ReadAsync(string? @namespace, CancellationToken cancellationToken)
     {
-        var options = ReadOptions(parsed);
-        if (parsed.GetValue(_files) is not { Length: > 0 } paths)
-            return StrimziConverter.Convert(await ReadClusterAsync(parsed, @namespace, cancellationToken), options);
+        var options = ReadOptions();
+        if (_files.Value is not { Length: > 0 } paths)
+            return StrimziConverter.Convert(await ReadClusterAsync(@namespace, cancellationToken), options);
 
-        var documents = await ReadFilesAsync(parsed, paths, @namespace, cancellationToken);
+        var documents = await ReadFilesAsync(paths, @namespace, cancellationToken);
         try
         {
             if (!documents.Resources.Exists(resource => resource.IsStrimzi))
@@ -83,20 +79,20 @@ internal sealed partial class StrimziSource(Command command, CliServices service
         }
     }
 
-    private ConversionOptions ReadOptions(ParseResult parsed)
+    private ConversionOptions ReadOptions()
     {
-        var isExternal = parsed.GetRequiredValue(_target) == ExternalTarget;
+        var isExternal = _target.Value == ExternalTarget;
         foreach (var option in (Option[])[_nameSuffix, _pluginImage])
         {
-            if (isExternal && parsed.GetResult(option) is { Implicit: false })
+            if (isExternal && option.IsSet)
                 throw new CommandException($"{option.Name} can be used only with --target new");
         }
 
-        var suffix = parsed.GetRequiredValue(_nameSuffix);
+        var suffix = _nameSuffix.Value;
         return ValidSuffix().IsMatch(suffix)
             ? new ConversionOptions(isExternal ? ConversionTarget.External : ConversionTarget.New, suffix)
             {
-                PluginImage = parsed.GetValue(_pluginImage),
+                PluginImage = _pluginImage.Value,
             }
             : throw new CommandException(
                 $"--name-suffix {suffix}: must consist of lowercase letters, digits and '-', and must not end with '-'"
@@ -104,30 +100,25 @@ internal sealed partial class StrimziSource(Command command, CliServices service
     }
 
     private Task<StrimziDocuments> ReadFilesAsync(
-        ParseResult parsed,
         string[] paths,
         string? @namespace,
         CancellationToken cancellationToken
     )
     {
-        if (parsed.GetValue(_allNamespaces))
+        if (_allNamespaces.Value)
             throw new CommandException(
                 "--all-namespaces cannot be used with --file, which converts all resources in the files"
             );
-        var settings = new ReadSettings(@namespace, _helm.Read(parsed));
+        var settings = new ReadSettings(@namespace, _helm.Read());
         return new StrimziFileReader(services, settings).ReadAsync(paths, cancellationToken);
     }
 
-    private async Task<List<StrimziResource>> ReadClusterAsync(
-        ParseResult parsed,
-        string? @namespace,
-        CancellationToken cancellationToken
-    )
+    private async Task<List<StrimziResource>> ReadClusterAsync(string? @namespace, CancellationToken cancellationToken)
     {
-        if (_helm.Read(parsed).IsSet)
+        if (_helm.Read().IsSet)
             throw new CommandException("the Helm options can be used only with --file");
-        using var kubernetes = _kubernetes.Connect(parsed, services);
-        var scope = parsed.GetValue(_allNamespaces) ? null : @namespace ?? kubernetes.Namespace;
+        using var kubernetes = _kubernetes.Connect();
+        var scope = _allNamespaces.Value ? null : @namespace ?? kubernetes.Namespace;
         var resources = await new StrimziServerReader(kubernetes.Api).ReadAsync(scope, cancellationToken);
         if (resources.Count > 0)
             return resources;

@@ -49,16 +49,16 @@ internal static partial class InitCommand
         );
         var output = command.AddOutput("text", "json", "yaml");
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
                 var files = StarterRepository.Create(
-                    CheckNamespace(parsed.GetValue(namespaceOption) ?? "streaming"),
-                    CheckSource(parsed.GetValue(source) ?? "platform"),
-                    parsed.GetRequiredValue(ci)
+                    CheckNamespace(namespaceOption.Value ?? "streaming"),
+                    CheckSource(source.Value ?? "platform"),
+                    ci.Value
                 );
-                var root = parsed.GetRequiredValue(directory);
+                var root = directory.Value;
                 var result = await WriteAsync(services.FullPath(root), files, cancellationToken);
-                Print(services.Console, parsed.GetRequiredValue(output), result);
+                Print(services.Console, output.Value, result);
                 return ExitCode.Success;
             }
         );

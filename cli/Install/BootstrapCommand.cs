@@ -29,15 +29,15 @@ internal static class BootstrapCommand
                 + "Omitted flags keep their installed values.",
             Help
         );
-        var sourceOptions = new SourceOptions(command);
-        var installOptions = new InstallOptions(command);
+        var sourceOptions = new SourceOptions(command, services);
+        var installOptions = new InstallOptions(command, services);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                var request = installOptions.Read(parsed, services);
-                var sourceRequest = sourceOptions.Read(parsed, services, request.Namespace);
-                var timeout = installOptions.Target.ReadTimeout(parsed);
-                using var access = installOptions.Target.Connect(parsed, services);
+                var request = installOptions.Read();
+                var sourceRequest = sourceOptions.Read(request.Namespace);
+                var timeout = installOptions.Target.ReadTimeout();
+                using var access = installOptions.Target.Connect();
                 DemoClient.RequireRealCluster(
                     access.Api,
                     "tracks only the repository that you pass to 'gitopskafka demo --serve --repository'"

@@ -41,16 +41,16 @@ internal static class InstallCommand
             Help
         );
         var export = command.AddFlag("--export", "Print the manifests without connecting to a cluster.");
-        var options = new InstallOptions(command);
+        var options = new InstallOptions(command, services);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                var request = options.Read(parsed, services);
-                var timeout = options.Target.ReadTimeout(parsed);
-                if (parsed.GetValue(export))
+                var request = options.Read();
+                var timeout = options.Target.ReadTimeout();
+                if (export.Value)
                     return Export(request, services);
 
-                using var access = options.Target.Connect(parsed, services);
+                using var access = options.Target.Connect();
                 if (DemoClient.Find(access.Api) is not null)
                     return await new DemoInstallation(access, services.Console).InstallAsync(cancellationToken);
                 var installer = new Installer(access.Api, services.Console, services.Time, request, timeout);

@@ -13,7 +13,7 @@ using GitOpsKafka.Worker;
 namespace GitOpsKafka.Cli.Install;
 
 /// <summary>The flags that <c>install</c> and <c>bootstrap</c> share.</summary>
-internal sealed partial class InstallOptions(Command command)
+internal sealed partial class InstallOptions(Command command, CliServices services)
 {
     private const string KafkaPrefix = "Bus__Kafka__";
 
@@ -55,37 +55,33 @@ internal sealed partial class InstallOptions(Command command)
         "Replace a newer version. The API server drops the fields that the older CRDs do not have."
     );
 
-    public TargetOptions Target { get; } = new(command, hasTimeout: true);
+    public TargetOptions Target { get; } = new(command, services, hasTimeout: true);
 
     /// <summary>Reads the flags and the files that they name.</summary>
     /// <exception cref="CommandException">A flag or a file is invalid.</exception>
-    public InstallRequest Read(ParseResult parsed, CliServices services)
+    public InstallRequest Read()
     {
-        var installNamespace = Target.ReadNamespace(parsed);
-        var image = parsed.GetValue(_image);
+        var installNamespace = Target.ReadNamespace();
+        var image = _image.Value;
         if (image is not null && !ImagePattern().IsMatch(image))
             throw new CommandException("--image must be an image name, such as registry.example.com/gitopskafka:TAG");
 
-        var settings = (parsed.GetValue(_set) ?? []).Select(ParseSetting).ToList();
+        var settings = _set.Values.Select(ParseSetting).ToList();
         KubeObject? secret = null;
-        var servers = parsed.GetValue(_bootstrapServers);
-        if (parsed.GetValue(_kafkaConfig) is { } file)
+        var servers = _bootstrapServers.Value;
+        if (_kafkaConfig.Value is { } file)
         {
             var path = services.FullPath(file);
             var text = Encoding.UTF8.GetString(InstallSecrets.ReadFile(_kafkaConfig.Name, path));
             var properties = KafkaProperties.Parse(file, text);
             properties.Remove(KafkaProperties.BootstrapServers, out var serversInFile);
             servers ??= serversInFile;
-            secret = InstallSecrets.Create(
-                installNamespace,
-                InstallSecrets.EventTopic,
-                ToEntries(properties, services)
-            );
+            secret = InstallSecrets.Create(installNamespace, InstallSecrets.EventTopic, ToEntries(properties));
         }
 
         if (servers is not null)
             settings.Add(KeyValuePair.Create(InstallConfig.BootstrapServersKey, servers));
-        if (parsed.GetValue(_topic) is { } topic)
+        if (_topic.Value is { } topic)
             settings.Add(KeyValuePair.Create("Bus__Topic", topic));
         var keys = new ConfigurationKeys(
             ReconcilerSwitches.Table,
@@ -93,13 +89,11 @@ internal sealed partial class InstallOptions(Command command)
             WebhookSwitches.Table,
             ConsoleSwitches.Table
         );
-        return new InstallRequest(installNamespace, image, parsed.GetValue(_pullSecret), settings, secret)
+        return new InstallRequest(installNamespace, image, _pullSecret.Value, settings, secret)
         {
             CheckKey = key => keys.Check(key, isOnlyForUs: true),
-            AllowsDowngrade = parsed.GetValue(_allowDowngrade),
-            HasArbitraryUserId = parsed.GetResult(_arbitraryUserId) is { Implicit: false }
-                ? parsed.GetValue(_arbitraryUserId)
-                : null,
+            AllowsDowngrade = _allowDowngrade.Value,
+            HasArbitraryUserId = _arbitraryUserId.IsSet ? _arbitraryUserId.Value : null,
         };
     }
 
@@ -124,7 +118,7 @@ internal sealed partial class InstallOptions(Command command)
     }
 
     /// <summary>Converts properties to the entries of the Secret, and adds the local files that they name.</summary>
-    private static Dictionary<string, byte[]> ToEntries(Dictionary<string, string> properties, CliServices services)
+    private Dictionary<string, byte[]> ToEntries(Dictionary<string, string> properties)
     {
         var entries = new Dictionary<string, byte[]>(StringComparer.Ordinal);
         foreach (var (name, value) in properties)

@@ -12,7 +12,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Cli.Install;
 
 /// <summary>The flags of <c>bootstrap</c> that describe the repository and its credentials.</summary>
-internal sealed partial class SourceOptions(Command command)
+internal sealed partial class SourceOptions(Command command, CliServices services)
 {
     private const string DefaultName = "platform";
     private const string TokenVariable = "GITOPSKAFKA_GIT_TOKEN";
@@ -56,9 +56,9 @@ internal sealed partial class SourceOptions(Command command)
 
     /// <summary>Reads the flags, and the files and environment variables that hold the credentials.</summary>
     /// <exception cref="CommandException">A flag or a file is invalid.</exception>
-    public SourceRequest Read(ParseResult parsed, CliServices services, string installNamespace)
+    public SourceRequest Read(string installNamespace)
     {
-        var url = parsed.GetRequiredValue(_url);
+        var url = _url.Value;
         // The message omits the URL, because it may contain a password.
         if (!IsUrlWithoutSecrets(url))
             throw new CommandException(
@@ -68,64 +68,64 @@ internal sealed partial class SourceOptions(Command command)
 
         var transport = GitUrl.Parse(url).Transport;
         if (transport != GitTransport.Https)
-            RejectFlags(parsed, "an https:// URL", _tokenFile, _username, _caFile);
+            RejectFlags("an https:// URL", _tokenFile, _username, _caFile);
         if (transport != GitTransport.Ssh)
-            RejectFlags(parsed, "an SSH URL", _sshKeyFile, _knownHostsFile);
+            RejectFlags("an SSH URL", _sshKeyFile, _knownHostsFile);
         var credentials = transport switch
         {
-            GitTransport.Https => ReadToken(parsed, services),
-            GitTransport.Ssh => ReadSshKey(parsed, services),
+            GitTransport.Https => ReadToken(),
+            GitTransport.Ssh => ReadSshKey(),
             _ => [],
         };
         var ca = new Dictionary<string, byte[]>(StringComparer.Ordinal);
-        if (parsed.GetValue(_caFile) is { } caFile)
+        if (_caFile.Value is { } caFile)
             ca[SourceRequest.CaKey] = InstallSecrets.ReadFile(_caFile.Name, services.FullPath(caFile));
 
-        var key = new ObjectKey(ResourceKinds.Sources, installNamespace, parsed.GetValue(_name) ?? DefaultName);
+        var key = new ObjectKey(ResourceKinds.Sources, installNamespace, _name.Value ?? DefaultName);
         return new SourceRequest(key, url, credentials, ca)
         {
-            IsNamed = parsed.GetValue(_name) is not null,
-            Username = parsed.GetValue(_username),
-            Branch = parsed.GetValue(_branch),
-            Tag = parsed.GetValue(_tag),
-            Semver = parsed.GetValue(_semver),
-            Commit = parsed.GetValue(_commit),
-            Path = parsed.GetValue(_path),
-            DefaultNamespace = parsed.GetValue(_defaultNamespace),
+            IsNamed = _name.Value is not null,
+            Username = _username.Value,
+            Branch = _branch.Value,
+            Tag = _tag.Value,
+            Semver = _semver.Value,
+            Commit = _commit.Value,
+            Path = _path.Value,
+            DefaultNamespace = _defaultNamespace.Value,
         };
     }
 
     /// <summary>Returns whether the text is a clone URL that contains no password, token or query.</summary>
     public static bool IsUrlWithoutSecrets(string text) => UrlPattern().IsMatch(text) && !UrlUserName.IsToken(text);
 
-    private static void RejectFlags(ParseResult parsed, string requirement, params Option[] options)
+    private static void RejectFlags(string requirement, params Option[] options)
     {
-        if (Array.Find(options, option => parsed.GetResult(option) is not null) is { } given)
+        if (Array.Find(options, option => option.IsSet) is { } given)
             throw new CommandException($"{given.Name} requires {requirement} in --repo");
     }
 
-    private static byte[]? ReadSecret(ParseResult parsed, CliServices services, Option<string?> file, string variable)
+    private byte[]? ReadSecret(Option<string?> file, string variable)
     {
-        if (parsed.GetValue(file) is { } path)
+        if (file.Value is { } path)
             return InstallSecrets.ReadFile(file.Name, services.FullPath(path));
         var value = services.Environment(variable);
         return string.IsNullOrWhiteSpace(value) ? null : Encoding.UTF8.GetBytes(value);
     }
 
-    private Dictionary<string, byte[]> ReadToken(ParseResult parsed, CliServices services)
+    private Dictionary<string, byte[]> ReadToken()
     {
         var entries = new Dictionary<string, byte[]>(StringComparer.Ordinal);
-        if (ReadSecret(parsed, services, _tokenFile, TokenVariable) is { } token)
+        if (ReadSecret(_tokenFile, TokenVariable) is { } token)
             entries[SourceRequest.TokenKey] = token;
-        else if (parsed.GetValue(_username) is not null)
+        else if (_username.Value is not null)
             throw new CommandException($"--username requires a token; pass --token-file, or set {TokenVariable}");
         return entries;
     }
 
-    private Dictionary<string, byte[]> ReadSshKey(ParseResult parsed, CliServices services)
+    private Dictionary<string, byte[]> ReadSshKey()
     {
-        var key = ReadSecret(parsed, services, _sshKeyFile, SshKeyVariable);
-        var knownHosts = ReadSecret(parsed, services, _knownHostsFile, KnownHostsVariable);
+        var key = ReadSecret(_sshKeyFile, SshKeyVariable);
+        var knownHosts = ReadSecret(_knownHostsFile, KnownHostsVariable);
         if (key is null && knownHosts is null)
             return [];
         if (key is null)

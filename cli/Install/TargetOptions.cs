@@ -8,7 +8,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Cli.Install;
 
 /// <summary>The flags that select an installation, and that limit how long a command waits for it.</summary>
-internal sealed class TargetOptions(Command command, bool hasTimeout)
+internal sealed class TargetOptions(Command command, CliServices services, bool hasTimeout)
 {
     private const string DefaultTimeout = "10m";
 
@@ -20,12 +20,12 @@ internal sealed class TargetOptions(Command command, bool hasTimeout)
         $"The namespace of the installation. Defaults to {InstallConfig.DefaultNamespace}."
     );
 
-    private readonly KubernetesOptions _kubernetes = new(command);
+    private readonly KubernetesOptions _kubernetes = new(command, services);
 
     /// <exception cref="CommandException">The name is invalid.</exception>
-    public string ReadNamespace(ParseResult parsed)
+    public string ReadNamespace()
     {
-        var name = parsed.GetValue(_namespace) ?? InstallConfig.DefaultNamespace;
+        var name = _namespace.Value ?? InstallConfig.DefaultNamespace;
         return ResourceNames.IsValidLabel(name)
             ? name
             : throw new CommandException(
@@ -34,11 +34,11 @@ internal sealed class TargetOptions(Command command, bool hasTimeout)
     }
 
     /// <exception cref="CommandException">The duration is invalid.</exception>
-    public TimeSpan ReadTimeout(ParseResult parsed)
+    public TimeSpan ReadTimeout()
     {
-        var text = (_timeout is null ? null : parsed.GetValue(_timeout)) ?? DefaultTimeout;
+        var text = _timeout?.Value ?? DefaultTimeout;
         return GoDuration.TryParse(text) ?? throw new CommandException($"--timeout {text}: {GoDuration.Hint}");
     }
 
-    public KubernetesAccess Connect(ParseResult parsed, CliServices services) => _kubernetes.Connect(parsed, services);
+    public KubernetesAccess Connect() => _kubernetes.Connect();
 }

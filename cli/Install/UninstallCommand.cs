@@ -41,29 +41,25 @@ internal static class UninstallCommand
         var crds = command.AddFlag("--delete-crds", "Also delete the CRDs. No resource may remain.");
         var dryRun = command.AddFlag("--dry-run", "Print what would change, and change nothing.");
         var yes = command.AddFlag("--yes", "Do not ask for confirmation.", "-y");
-        var target = new TargetOptions(command, hasTimeout: true);
+        var target = new TargetOptions(command, services, hasTimeout: true);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                var scope = new UninstallScope(
-                    parsed.GetValue(resources),
-                    parsed.GetValue(installNamespace),
-                    parsed.GetValue(crds)
-                );
-                var timeout = target.ReadTimeout(parsed);
-                using var access = target.Connect(parsed, services);
+                var scope = new UninstallScope(resources.Value, installNamespace.Value, crds.Value);
+                var timeout = target.ReadTimeout();
+                using var access = target.Connect();
                 if (DemoClient.Find(access.Api) is not null)
                 {
                     var demo = new DemoInstallation(access, services.Console);
-                    return await demo.UninstallAsync(parsed.GetValue(dryRun), cancellationToken);
+                    return await demo.UninstallAsync(dryRun.Value, cancellationToken);
                 }
 
-                var installation = new LiveInstallation(access.Api, target.ReadNamespace(parsed));
+                var installation = new LiveInstallation(access.Api, target.ReadNamespace());
                 var plan = await UninstallPlan.CreateAsync(installation, scope, cancellationToken);
                 services.Console.Write(plan.Describe().Select(StyledLine.Plain));
-                if (plan.IsEmpty || parsed.GetValue(dryRun))
+                if (plan.IsEmpty || dryRun.Value)
                     return ExitCode.Success;
-                if (!parsed.GetValue(yes) && !await Confirmation.PromptAsync(services, "uninstall", cancellationToken))
+                if (!yes.Value && !await Confirmation.PromptAsync(services, "uninstall", cancellationToken))
                     return ExitCode.Findings;
 
                 var waiter = new Waiter(services.Console, services.Time, timeout);

@@ -62,10 +62,10 @@ internal static class DecisionCommands
         );
         return Configure(command, services, ApproveAsync);
 
-        Task<int> ApproveAsync(ParseResult parsed, Scope scope, CancellationToken cancellationToken)
+        Task<int> ApproveAsync(Scope scope, CancellationToken cancellationToken)
         {
-            var approver = new ResourceApprover(services, scope.Access.Api, parsed.GetValue(now), scope.Format);
-            return (parsed.GetValue(name), parsed.GetValue(commit)) switch
+            var approver = new ResourceApprover(services, scope.Access.Api, now.Value, scope.Format);
+            return (name.Value, commit.Value) switch
             {
                 (null, { Length: >= MinShaLength } sha) => approver.ApproveCommitAsync(
                     sha,
@@ -81,7 +81,7 @@ internal static class DecisionCommands
                     cancellationToken
                 ),
                 ({ } text, null) => HandlerOf(text, scope, services)
-                    .ApproveAsync(parsed.GetValue(attempt), approver, cancellationToken),
+                    .ApproveAsync(attempt.Value, approver, cancellationToken),
                 _ => throw new CommandException("specify either an operation, a resource or --commit"),
             };
         }
@@ -91,32 +91,28 @@ internal static class DecisionCommands
     {
         var command = new DocumentedCommand("cancel", "Cancel a waiting or running operation.", CancelHelp);
         var name = command.AddArgument("NAME", "The operation, as NAME or NAMESPACE/NAME.");
-        return Configure(command, services, (parsed, scope, cancellationToken) =>
-            HandlerOf(parsed.GetRequiredValue(name), scope, services).CancelAsync(cancellationToken)
+        return Configure(command, services, (scope, cancellationToken) =>
+            HandlerOf(name.Value, scope, services).CancelAsync(cancellationToken)
         );
     }
 
     private static DocumentedCommand Configure(
         DocumentedCommand command,
         CliServices services,
-        Func<ParseResult, Scope, CancellationToken, Task<int>> decide
+        Func<Scope, CancellationToken, Task<int>> decide
     )
     {
         var namespaceOption = command.AddNamespace(
             "The namespace of the operation. Defaults to the namespace of the current context."
         );
         var output = command.AddOutput("text", "json", "yaml");
-        var kubernetes = new KubernetesOptions(command);
+        var kubernetes = new KubernetesOptions(command, services);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                using var access = kubernetes.Connect(parsed, services);
-                var flag = ResourceArguments.CheckNamespace(parsed.GetValue(namespaceOption));
-                return await decide(
-                    parsed,
-                    new Scope(access, flag, parsed.GetRequiredValue(output)),
-                    cancellationToken
-                );
+                using var access = kubernetes.Connect();
+                var flag = ResourceArguments.CheckNamespace(namespaceOption.Value);
+                return await decide(new Scope(access, flag, output.Value), cancellationToken);
             }
         );
         return command;

@@ -42,14 +42,14 @@ internal static class OperationsCommand
         );
         var allNamespaces = command.AddAllNamespaces();
         var output = command.AddOutput("text", "json", "yaml");
-        var kubernetes = new KubernetesOptions(command);
+        var kubernetes = new KubernetesOptions(command, services);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                using var access = kubernetes.Connect(parsed, services);
-                var @namespace = parsed.GetValue(allNamespaces)
+                using var access = kubernetes.Connect();
+                var @namespace = allNamespaces.Value
                     ? null
-                    : ResourceArguments.CheckNamespace(parsed.GetValue(namespaceOption)) ?? access.Namespace;
+                    : ResourceArguments.CheckNamespace(namespaceOption.Value) ?? access.Namespace;
                 var records = await ReadAsync(services.Console, access.Api, @namespace, cancellationToken);
                 var items = OperationItem.Of(records).Where(item => item.BelongsTo(@namespace)).ToList();
                 if (
@@ -59,7 +59,7 @@ internal static class OperationsCommand
                 )
                     throw new CommandException($"namespace {@namespace} does not exist; check -n, or use -A");
 
-                var format = parsed.GetRequiredValue(output);
+                var format = output.Value;
                 if (format == "text")
                     PrintText(services, items, @namespace);
                 else

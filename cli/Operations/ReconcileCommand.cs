@@ -36,24 +36,25 @@ internal static class ReconcileCommand
         var output = command.AddOutput("text", "json", "yaml");
         var resource = new ResourceArguments(
             command,
+            services,
             "For a resource that is not a source, its source is reconciled. Defaults to the repository "
                 + "of the installation.",
             $", or to {ResourceLocator.InstallationNamespace} without RESOURCE"
         );
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                var limit = CommonOptions.ParseTimeout(parsed.GetRequiredValue(timeout));
-                using var access = resource.Connect(parsed, services);
+                var limit = CommonOptions.ParseTimeout(timeout.Value);
+                using var access = resource.Connect();
                 var source = await new SourceSelector(services.Console, access.Api).SelectAsync(
-                    resource.Read(parsed, access),
-                    resource.ReadNamespace(parsed) ?? ResourceLocator.InstallationNamespace,
+                    resource.Read(access),
+                    resource.ReadNamespace() ?? ResourceLocator.InstallationNamespace,
                     cancellationToken
                 );
                 if (source is null)
                     return ExitCode.Findings;
-                var handler = new ReconcileHandler(services, access.Api, parsed.GetRequiredValue(output));
-                return await handler.RunAsync(source, parsed.GetValue(wait), limit, cancellationToken);
+                var handler = new ReconcileHandler(services, access.Api, output.Value);
+                return await handler.RunAsync(source, wait.Value, limit, cancellationToken);
             }
         );
         return command;

@@ -9,7 +9,12 @@ namespace GitOpsKafka.Cli.Operations;
 /// <summary>The arguments and flags with which a command selects one live resource.</summary>
 /// <param name="whenOmitted">The help for a command line without a resource; null if one is required.</param>
 /// <param name="namespaceNote">An addition to the help of <c>--namespace</c>.</param>
-internal sealed class ResourceArguments(Command command, string? whenOmitted = null, string namespaceNote = "")
+internal sealed class ResourceArguments(
+    Command command,
+    CliServices services,
+    string? whenOmitted = null,
+    string namespaceNote = ""
+)
 {
     private const string Forms = "KIND/NAME, KIND NAME or KIND/NAMESPACE/NAME";
 
@@ -21,13 +26,13 @@ internal sealed class ResourceArguments(Command command, string? whenOmitted = n
     private readonly Option<string?> _namespace = command.AddNamespace(
         $"The namespace of the resource. Defaults to the namespace of the current context{namespaceNote}."
     );
-    private readonly KubernetesOptions _kubernetes = new(command);
+    private readonly KubernetesOptions _kubernetes = new(command, services);
 
-    public KubernetesAccess Connect(ParseResult parsed, CliServices services) => _kubernetes.Connect(parsed, services);
+    public KubernetesAccess Connect() => _kubernetes.Connect();
 
     /// <summary>Returns the value of <c>--namespace</c>, or null if it is not set.</summary>
     /// <exception cref="CommandException">The value cannot be a namespace.</exception>
-    public string? ReadNamespace(ParseResult parsed) => CheckNamespace(parsed.GetValue(_namespace));
+    public string? ReadNamespace() => CheckNamespace(_namespace.Value);
 
     /// <inheritdoc cref="ReadNamespace"/>
     public static string? CheckNamespace(string? value)
@@ -39,10 +44,8 @@ internal sealed class ResourceArguments(Command command, string? whenOmitted = n
 
     /// <returns>Null if the command line names no resource.</returns>
     /// <exception cref="CommandException">The kind is unknown, or the arguments are malformed.</exception>
-    public ResourceKey? Read(ParseResult parsed, KubernetesAccess access) =>
-        parsed.GetValue(_resource) is { } resource
-            ? Parse(resource, parsed.GetValue(_name), ReadNamespace(parsed), access)
-            : null;
+    public ResourceKey? Read(KubernetesAccess access) =>
+        _resource.Value is { } resource ? Parse(resource, _name.Value, ReadNamespace(), access) : null;
 
     /// <param name="flag">The value of <c>--namespace</c>; null if it is not set.</param>
     /// <inheritdoc cref="Read" path="/exception"/>

@@ -32,17 +32,17 @@ internal static class StatusCommand
         );
         var allNamespaces = command.AddAllNamespaces();
         var output = command.AddOutput("text", "json", "yaml");
-        var resource = new ResourceArguments(command, "Defaults to all resources in the namespace.");
+        var resource = new ResourceArguments(command, services, "Defaults to all resources in the namespace.");
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                using var access = resource.Connect(parsed, services);
+                using var access = resource.Connect();
                 var diagnoser = new ResourceDiagnoser(access.Api, services.Time);
-                var format = parsed.GetRequiredValue(output);
-                var isAll = parsed.GetValue(allNamespaces);
-                if (resource.Read(parsed, access) is not { } key)
+                var format = output.Value;
+                var isAll = allNamespaces.Value;
+                if (resource.Read(access) is not { } key)
                 {
-                    var @namespace = isAll ? null : resource.ReadNamespace(parsed) ?? access.Namespace;
+                    var @namespace = isAll ? null : resource.ReadNamespace() ?? access.Namespace;
                     var findings = await diagnoser.DiagnoseAllAsync(@namespace, cancellationToken);
                     // If Git declares resources in the namespace, its name is not misspelled.
                     if (

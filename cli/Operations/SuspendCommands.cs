@@ -58,14 +58,14 @@ internal static class SuspendCommands
 
     private static DocumentedCommand Configure(DocumentedCommand command, CliServices services, bool shouldSuspend)
     {
-        var resource = new ResourceArguments(command);
+        var resource = new ResourceArguments(command, services);
         var output = command.AddOutput("text", "json", "yaml");
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                using var access = resource.Connect(parsed, services);
-                var handler = new SuspendHandler(services.Console, access.Api, parsed.GetRequiredValue(output));
-                return await handler.RunAsync(resource.Read(parsed, access)!, shouldSuspend, cancellationToken);
+                using var access = resource.Connect();
+                var handler = new SuspendHandler(services.Console, access.Api, output.Value);
+                return await handler.RunAsync(resource.Read(access)!, shouldSuspend, cancellationToken);
             }
         );
         return command;

@@ -37,16 +37,16 @@ internal static class RebalanceApplyCommand
         var yes = command.AddFlag("--yes", "Do not ask for confirmation.", "-y");
         var cluster = new ClusterArguments(command);
         var options = new RebalanceOptions(command);
-        var kubernetesOptions = new KubernetesOptions(command);
+        var kubernetesOptions = new KubernetesOptions(command, services);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                using var kubernetes = kubernetesOptions.Connect(parsed, services);
-                var live = await cluster.GetClusterAsync(parsed, kubernetes, cancellationToken);
+                using var kubernetes = kubernetesOptions.Connect();
+                var live = await cluster.GetClusterAsync(kubernetes, cancellationToken);
                 return await new RebalanceApplyHandler(services, kubernetes.Api).RunAsync(
                     live,
-                    options.ReadRequest(parsed),
-                    parsed.GetValue(yes),
+                    options.ReadRequest(),
+                    yes.Value,
                     cancellationToken
                 );
             }

@@ -17,8 +17,7 @@ internal sealed class RebalanceOptions(Command command)
         "The brokers to fill up to their share of replicas. No other broker receives replicas."
     );
 
-    public BalanceRequest ReadRequest(ParseResult parsed) =>
-        new([.. parsed.GetValue(_drain) ?? []], [.. parsed.GetValue(_fill) ?? []]);
+    public BalanceRequest ReadRequest() => new([.. _drain.Values], [.. _fill.Values]);
 
     /// <exception cref="CommandException">A broker does not exist, or is to be both drained and filled.</exception>
     public static void CheckBrokers(BalanceRequest request, HashSet<int> brokerIds)

@@ -39,25 +39,23 @@ internal static class RebalancePlanCommand
         var output = command.AddOutput("text", "json", "yaml");
         var cluster = new ClusterArguments(command);
         var options = new RebalanceOptions(command);
-        var kubernetesOptions = new KubernetesOptions(command);
+        var kubernetesOptions = new KubernetesOptions(command, services);
         var servers = new ServerAddressOption(command);
         var portForward = new PortForwardOption(command);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                using var kubernetes = kubernetesOptions.Connect(parsed, services);
-                var key = ResourceKinds.ResourceOf(
-                    (await cluster.GetClusterAsync(parsed, kubernetes, cancellationToken)).Key
-                );
-                using var forwarder = services.Forwarder(() => kubernetes.Api, portForward.Read(parsed));
-                var kafka = services.Kafka(kubernetes.Api, new ServerRoutes(servers.Read(parsed, key), forwarder));
+                using var kubernetes = kubernetesOptions.Connect();
+                var key = ResourceKinds.ResourceOf((await cluster.GetClusterAsync(kubernetes, cancellationToken)).Key);
+                using var forwarder = services.Forwarder(() => kubernetes.Api, portForward.Read());
+                var kafka = services.Kafka(kubernetes.Api, new ServerRoutes(servers.Read(key), forwarder));
                 using (kafka as IDisposable)
                 {
                     var plan = await new RebalancePlanHandler(services).RunAsync(
                         key,
                         kafka.For(key),
-                        options.ReadRequest(parsed),
-                        parsed.GetRequiredValue(output),
+                        options.ReadRequest(),
+                        output.Value,
                         cancellationToken
                     );
                     return !plan.IsEmpty ? ExitCode.Findings

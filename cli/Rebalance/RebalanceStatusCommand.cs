@@ -31,15 +31,15 @@ internal static class RebalanceStatusCommand
         var command = new DocumentedCommand("status", "Show the progress of a rebalance.", Help);
         var output = command.AddOutput("text", "json", "yaml");
         var cluster = new ClusterArguments(command);
-        var kubernetesOptions = new KubernetesOptions(command);
+        var kubernetesOptions = new KubernetesOptions(command, services);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
-                using var kubernetes = kubernetesOptions.Connect(parsed, services);
-                var live = await cluster.GetClusterAsync(parsed, kubernetes, cancellationToken);
+                using var kubernetes = kubernetesOptions.Connect();
+                var live = await cluster.GetClusterAsync(kubernetes, cancellationToken);
                 var observed = await ClusterRequester.ObserveAsync(kubernetes.Api, live, cancellationToken);
                 var request = ClusterRequest.Rebalance.PendingIn(live, observed).FirstOrDefault()?.Value ?? "";
-                return PrintStatus(services.Console, live, request, parsed.GetRequiredValue(output));
+                return PrintStatus(services.Console, live, request, output.Value);
             }
         );
         return command;

@@ -54,37 +54,30 @@ internal static class ReportCommand
         );
         var topics = command.AddFlag("--all-topics", "List every topic. In CSV, the topics replace the teams.");
         var output = command.AddOutput("table", "json", "yaml", "csv");
-        var kubernetesOptions = new KubernetesOptions(command);
+        var kubernetesOptions = new KubernetesOptions(command, services);
         var servers = new ServerAddressOption(command);
         var portForward = new PortForwardOption(command);
         command.SetAction(
-            async (parsed, cancellationToken) =>
+            async (_, cancellationToken) =>
             {
                 var request = new UsageRequest(
-                    ParseIdle(parsed.GetValue(unusedFor) ?? "30d"),
-                    parsed.GetValue(label),
+                    ParseIdle(unusedFor.Value ?? "30d"),
+                    label.Value,
                     services.Time.GetUtcNow()
                 );
-                using var kubernetes = kubernetesOptions.Connect(parsed, services);
-                var @namespace = parsed.GetValue(allNamespaces)
-                    ? null
-                    : parsed.GetValue(namespaceOption) ?? kubernetes.Namespace;
-                var clusters = await ListClustersAsync(
-                    kubernetes.Api,
-                    @namespace,
-                    parsed.GetValue(name),
-                    cancellationToken
-                );
+                using var kubernetes = kubernetesOptions.Connect();
+                var @namespace = allNamespaces.Value ? null : namespaceOption.Value ?? kubernetes.Namespace;
+                var clusters = await ListClustersAsync(kubernetes.Api, @namespace, name.Value, cancellationToken);
 
-                using var forwarder = services.Forwarder(() => kubernetes.Api, portForward.Read(parsed));
-                var addresses = servers.Read(parsed, clusters is [var only] ? only.Key : null);
+                using var forwarder = services.Forwarder(() => kubernetes.Api, portForward.Read());
+                var addresses = servers.Read(clusters is [var only] ? only.Key : null);
                 var kafka = services.Kafka(kubernetes.Api, new ServerRoutes(addresses, forwarder));
                 using var owner = kafka as IDisposable;
                 var report = new List<ClusterUsage>();
                 foreach (var cluster in clusters)
                     report.Add(await ReadAsync(kubernetes.Api, kafka, cluster, request, cancellationToken));
 
-                Print(services.Console, report, parsed.GetRequiredValue(output), parsed.GetValue(topics));
+                Print(services.Console, report, output.Value, topics.Value);
                 return report.Exists(usage => usage.Problem is not null) ? ExitCode.Findings : ExitCode.Success;
             }
         );

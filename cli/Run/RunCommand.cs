@@ -45,8 +45,8 @@ internal static class RunCommand
             "Reconcile a repository with the cluster of the current context, running all components in this process.",
             Help
         );
-        var options = new RunOptions(command);
-        command.SetAction((parsed, cancellationToken) => RunAsync(options, parsed, services, cancellationToken));
+        var options = new RunOptions(command, services);
+        command.SetAction((_, cancellationToken) => RunAsync(options, command.IsVerbose, services, cancellationToken));
         return command;
     }
 
@@ -62,16 +62,16 @@ internal static class RunCommand
 
     private static async Task<int> RunAsync(
         RunOptions options,
-        ParseResult parsed,
+        bool isVerbose,
         CliServices services,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            await using var settings = RunSettings.Read(options, parsed, services);
+            await using var settings = RunSettings.Read(options, services);
             using var registration = settings.EmbeddedTopic is { } topic ? Announce(topic, services) : null;
-            await using var host = new RunHost(settings, services, parsed.GetValue<bool>(CommonOptions.VerboseName));
+            await using var host = new RunHost(settings, services, isVerbose);
             await host.RunAsync(cancellationToken);
             return ExitCode.Success;
         }

@@ -11,7 +11,7 @@ namespace GitOpsKafka.Cli.Run;
 /// The options of <c>run</c>. It takes them from the tables of the reconciler and the worker, so it also gets every
 /// flag that is added there.
 /// </summary>
-internal sealed class RunOptions(Command command)
+internal sealed class RunOptions(Command command, CliServices services)
 {
     /// <summary>The flags whose name or default differs from that in the processes.</summary>
     private static readonly Switch[] OwnFlags =
@@ -95,20 +95,20 @@ internal sealed class RunOptions(Command command)
 
     /// <summary>Returns the command line as the arguments of a process, such as <c>--Git:Branch=main</c>.</summary>
     /// <exception cref="CommandException">An option is invalid.</exception>
-    public string[] ToProcessArguments(ParseResult parsed, CliServices services)
+    public string[] ToProcessArguments()
     {
-        var helm = _helm.Read(parsed);
+        var helm = _helm.Read();
         List<(string Key, string? Value)> values =
         [
-            .. (parsed.GetValue(_set) ?? []).Select(ParsePair),
-            .. _flags.Select(entry => (entry.Flag.Setting, ValueOf(entry.Flag, entry.Option, parsed, services))),
+            .. _set.Values.Select(ParsePair),
+            .. _flags.Select(entry => (entry.Flag.Setting, ValueOf(entry.Flag, entry.Option))),
             (SharedSwitches.HelmValuesFiles.Setting, helm.ValuesFiles),
             (SharedSwitches.HelmValues.Setting, helm.Values),
             (SharedSwitches.HelmReleaseName.Setting, helm.ReleaseName),
             (SharedSwitches.HelmNamespace.Setting, helm.Namespace),
-            (SharedSwitches.Namespace.Setting, parsed.GetValue(_allNamespaces) ? "" : parsed.GetValue(_namespace)),
+            (SharedSwitches.Namespace.Setting, _allNamespaces.Value ? "" : _namespace.Value),
         ];
-        foreach (var (key, address) in _servers.Read(parsed))
+        foreach (var (key, address) in _servers.Read())
         {
             values.Add(($"Kafka:Bootstrap:{key}", address));
             if (ServerAddressOption.IsUrl(address))
@@ -137,14 +137,14 @@ internal sealed class RunOptions(Command command)
             : throw new CommandException("--set expects KEY=VALUE, such as Reconciler:ResyncInterval=1m");
 
     /// <returns>Null if the flag is not set.</returns>
-    private static string? ValueOf(Switch flag, Option option, ParseResult parsed, CliServices services)
+    private string? ValueOf(Switch flag, Option option)
     {
-        if (parsed.GetResult(option) is not { Implicit: false } result)
+        if (!option.IsSet)
             return null;
-        if (flag.ValueName is null)
-            return result.GetValueOrDefault<bool>().ToString();
+        if (option is Option<bool> boolean)
+            return boolean.Value.ToString();
 
-        var text = result.GetValueOrDefault<string>();
+        var text = ((Option<string>)option).Value;
         if (flag.ValueName == "DURATION")
         {
             return GoDuration.TryParseSetting(text)?.ToString()

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Security.Cryptography;
 using System.Text;
 using GitOpsKafka.Adapters.Bus;
@@ -55,18 +54,18 @@ internal sealed class RunSettings : IAsyncDisposable
     public BusOptions? EmbeddedTopic { get; private set; }
 
     /// <exception cref="CommandException">An option is invalid.</exception>
-    public static RunSettings Read(RunOptions options, ParseResult parsed, CliServices services)
+    public static RunSettings Read(RunOptions options, CliServices services)
     {
-        var file = parsed.GetValue(options.SettingsFile);
+        var file = options.SettingsFile.Value;
         if (file is null)
             WarnAboutImplicitFile(services);
         else if (!File.Exists(services.FullPath(file)))
             throw new CommandException($"--settings-file {file}: no such file");
-        var settings = new RunSettings(options.ToProcessArguments(parsed, services), file, services)
+        var settings = new RunSettings(options.ToProcessArguments(), file, services)
         {
-            Urls = parsed.GetValue(options.Urls) ?? "http://127.0.0.1:0",
-            PortForward = options.PortForward.Read(parsed),
-            CheckpointNamespace = parsed.GetValue(options.CheckpointNamespace),
+            Urls = options.Urls.Value ?? "http://127.0.0.1:0",
+            PortForward = options.PortForward.Read(),
+            CheckpointNamespace = options.CheckpointNamespace.Value,
         };
 
         using var given = new ConfigurationManager();

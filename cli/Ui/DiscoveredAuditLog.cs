@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.CommandLine;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Observed;
@@ -14,7 +13,6 @@ namespace GitOpsKafka.Cli.Ui;
 /// </summary>
 internal sealed class DiscoveredAuditLog(
     AuditLogOptions options,
-    ParseResult parsed,
     CliServices services,
     KubernetesAccess kubernetes,
     PortForwarder? forwarder
@@ -31,8 +29,6 @@ internal sealed class DiscoveredAuditLog(
         try
         {
             var (target, @namespace, checkpointNamespace) = await options.FindTopicAsync(
-                parsed,
-                services,
                 new Lazy<KubernetesAccess>(kubernetes),
                 WarnOnce,
                 cancellationToken

@@ -42,11 +42,11 @@ internal sealed class UiCommand(Command command, CliServices services)
             + "namespaces that you may read."
     );
 
-    private readonly AuditLogOptions _auditLog = new(command, hasFile: false);
+    private readonly AuditLogOptions _auditLog = new(command, services, hasFile: false);
 
     private readonly ServerAddressOption _addresses = new(command);
 
-    private readonly KubernetesOptions _kubernetes = new(command);
+    private readonly KubernetesOptions _kubernetes = new(command, services);
 
     private readonly PortForwardOption _portForward = new(command);
 
@@ -61,26 +61,26 @@ internal sealed class UiCommand(Command command, CliServices services)
         return command;
     }
 
-    private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
+    private async Task<int> RunAsync(ParseResult _, CancellationToken cancellationToken)
     {
-        var port = parsed.GetValue(_port);
+        var port = _port.Value;
         if (port is < 0 or > IPEndPoint.MaxPort)
             throw new CommandException($"--port {port}: expected a number from 0 to 65535");
-        var addresses = _addresses.Read(parsed);
-        using var kubernetes = _kubernetes.Connect(parsed, services);
-        var watches = await new WatchPermissions(kubernetes).FindAsync(parsed.GetValue(_namespace), cancellationToken);
+        var addresses = _addresses.Read();
+        using var kubernetes = _kubernetes.Connect();
+        var watches = await new WatchPermissions(kubernetes).FindAsync(_namespace.Value, cancellationToken);
         foreach (var problem in watches.Problems)
             services.Console.Warn($"{problem.Message} {problem.Remedy}");
 
-        using var forwarder = services.Forwarder(() => kubernetes.Api, _portForward.Read(parsed));
+        using var forwarder = services.Forwarder(() => kubernetes.Api, _portForward.Read());
         var kafka = services.Kafka(kubernetes.Api, new ServerRoutes(addresses, forwarder));
         using var kafkaConnections = kafka as IDisposable;
-        var auditLog = new DiscoveredAuditLog(_auditLog, parsed, services, kubernetes, forwarder);
+        var auditLog = new DiscoveredAuditLog(_auditLog, services, kubernetes, forwarder);
         await using var console = await StartAsync(
             port,
             sources =>
             {
-                AddLogging(sources, parsed.GetValue<bool>(CommonOptions.VerboseName));
+                AddLogging(sources, command.IsVerbose);
                 AddKubernetes(sources, kubernetes.Api, watches);
                 sources.AddSingleton(kafka);
                 sources.AddAuditIndex(_ => auditLog.CreateIndexOptions());

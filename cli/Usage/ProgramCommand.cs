@@ -12,6 +12,9 @@ internal sealed partial class ProgramCommand(string programName, string descript
     /// <summary>The commands by the heading under which the help lists them.</summary>
     public List<(string Title, Command[] Commands)> Groups { get; } = [];
 
+    /// <summary>The command line that runs. It is set before the action of a command starts.</summary>
+    public ParseResult Parsed { get; set; } = null!;
+
     /// <summary>
     /// Returns the words that start the executable. kubectl runs a plugin from a file named <c>kubectl-NAME</c>. Source:
     /// https://kubernetes.io/docs/tasks/extend-kubectl/kubectl-plugins/.

@@ -102,13 +102,11 @@ public sealed class FlagSpellingTests : IDisposable
     [InlineData("KafkaConnect/streaming/etl", "connect/streaming/etl=localhost:1")]
     public void Kafka_bootstrap_accepts_every_form(string key, string entry)
     {
-        var command = new RootCommand();
+        var command = new ProgramCommand(ProgramCommand.StandaloneName, "");
         var option = new ServerAddressOption(command);
+        command.Parsed = command.Parse(["--kafka-bootstrap", entry]);
 
-        var addresses = option.Read(
-            command.Parse(["--kafka-bootstrap", entry]),
-            GitOpsKafka.Platform.Resources.ResourceKey.Parse("KafkaCluster/streaming/subject")
-        );
+        var addresses = option.Read(GitOpsKafka.Platform.Resources.ResourceKey.Parse("KafkaCluster/streaming/subject"));
 
         Assert.Equal(KeyValuePair.Create(key, "localhost:1"), Assert.Single(addresses));
     }

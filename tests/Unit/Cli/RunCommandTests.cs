@@ -1,7 +1,7 @@
-using System.CommandLine;
 using GitOpsKafka.Adapters.AuditCheckpoints;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Run;
+using GitOpsKafka.Cli.Usage;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Tests.Unit.Adapters.Bus;
 using Microsoft.Extensions.Configuration;
@@ -19,14 +19,7 @@ public sealed class RunCommandTests : IDisposable
     [Fact]
     public async Task Options_are_mapped_to_configuration_keys()
     {
-        var command = new RootCommand();
-        var options = new RunOptions(command);
-
-        await using var run = RunSettings.Read(
-            options,
-            command.Parse("--repository . --spool-directory spool --poll-interval 1m30s --token-file token"),
-            _harness.CreateServices(new CliConsole(TextWriter.Null, TextWriter.Null))
-        );
+        await using var run = Read("--repository . --spool-directory spool --poll-interval 1m30s --token-file token");
 
         using var values = new ConfigurationManager();
         run.AddTo(values);
@@ -42,17 +35,11 @@ public sealed class RunCommandTests : IDisposable
     public async Task Feedback_and_checkpoints_reach_the_host()
     {
         using var bus = MockBus.Start();
-        var command = new RootCommand();
-        var options = new RunOptions(command);
-        await using var run = RunSettings.Read(
-            options,
-            command.Parse(
-                "--repository https://git.test/team/kafka.git --spool-directory spool "
-                    + $"--bootstrap-servers {bus.BootstrapServers} "
-                    + "--commit-status-provider gitea --commit-status-token-file token --notification-url-file url "
-                    + "--console-url https://console.test --checkpoint-namespace audit"
-            ),
-            _harness.CreateServices(new CliConsole(TextWriter.Null, TextWriter.Null))
+        await using var run = Read(
+            "--repository https://git.test/team/kafka.git --spool-directory spool "
+                + $"--bootstrap-servers {bus.BootstrapServers} "
+                + "--commit-status-provider gitea --commit-status-token-file token --notification-url-file url "
+                + "--console-url https://console.test --checkpoint-namespace audit"
         );
 
         await using var host = RunHost.Build(run, isVerbose: false);
@@ -103,5 +90,14 @@ public sealed class RunCommandTests : IDisposable
         var result = await _harness.RunAsync(["run", "--repository", ".", "--spool-directory", "spool", .. args]);
 
         Assert.Equal((2, $"error: {error}\n"), (result.Code, result.Error));
+    }
+
+    private RunSettings Read(string commandLine)
+    {
+        var services = _harness.CreateServices(new CliConsole(TextWriter.Null, TextWriter.Null));
+        var command = new ProgramCommand(ProgramCommand.StandaloneName, "");
+        var options = new RunOptions(command, services);
+        command.Parsed = command.Parse(commandLine);
+        return RunSettings.Read(options, services);
     }
 }

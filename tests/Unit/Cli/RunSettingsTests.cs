@@ -1,5 +1,4 @@
 using System.Collections;
-using System.CommandLine;
 using System.Reflection;
 using System.Text.Json;
 using GitOpsKafka.Adapters.Bus;
@@ -7,6 +6,7 @@ using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Hosting;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Run;
+using GitOpsKafka.Cli.Usage;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Tests.Unit.Docs;
@@ -311,10 +311,11 @@ public sealed class RunSettingsTests : IDisposable
 
     private RunSettings Read(params string[] arguments)
     {
-        var command = new RootCommand();
-        var options = new RunOptions(command);
-        var parsed = command.Parse(arguments);
-        Assert.Empty(parsed.Errors);
-        return RunSettings.Read(options, parsed, _cli.CreateServices(new CliConsole(TextWriter.Null, _errors)));
+        var services = _cli.CreateServices(new CliConsole(TextWriter.Null, _errors));
+        var command = new ProgramCommand(ProgramCommand.StandaloneName, "");
+        var options = new RunOptions(command, services);
+        command.Parsed = command.Parse(arguments);
+        Assert.Empty(command.Parsed.Errors);
+        return RunSettings.Read(options, services);
     }
 }
