@@ -115,6 +115,18 @@ internal static class CommonOptions
     public static Argument<string[]> AddArgumentList(this Command command, string name, string description) =>
         command.Declare(new Argument<string[]>(name) { Description = description, Arity = ArgumentArity.ZeroOrMore });
 
+    public static Argument<T> WithDefault<T>(this Argument<T> argument, T value)
+    {
+        argument.DefaultValueFactory = _ => value;
+        return argument;
+    }
+
+    public static Argument<T> WithCompletions<T>(this Argument<T> argument, Func<IEnumerable<string>> listValues)
+    {
+        argument.CompletionSources.Add(_ => listValues());
+        return argument;
+    }
+
     public static Option<T> Declare<T>(this Command command, Option<T> option)
     {
         command.Add(option);

@@ -32,54 +32,54 @@ internal static class RootCommandFactory
         );
         root.AddGroup(
             "Get started",
-            DemoCommand.Create(services),
-            InitCommand.Create(services),
-            ImportCommand.Create(services)
+            DemoCommand.Help.Bind(command => new DemoCommand(command, services)),
+            InitCommand.Help.Bind(command => new InitCommand(command, services)),
+            ImportCommand.Help.Bind(command => new ImportCommand(command, services))
         );
         root.AddGroup(
             "Write manifests",
             CreateCommand.Create(services),
-            ValidateCommand.Create(services),
+            ValidateCommand.Help.Bind(command => new ValidateCommand(command, services)),
             PlanCommand.Create(services),
-            RulesCommand.Create(services)
+            RulesCommand.Help.Bind(command => new RulesCommand(command, services))
         );
         root.AddGroup(
             "Inspect",
-            GetCommand.Create(services),
-            StatusCommand.Create(services),
-            ReasonsCommand.Create(services),
-            ReportCommand.Create(services),
+            GetCommand.Help.Bind(command => new GetCommand(command, services)),
+            StatusCommand.Help.Bind(command => new StatusCommand(command, services)),
+            ReasonsCommand.Help.Bind(command => new ReasonsCommand(command, services)),
+            ReportCommand.Help.Bind(command => new ReportCommand(command, services)),
             AuditCommand.Create(services),
-            OffsetsCommand.Create(services),
-            UiCommand.Create(services)
+            OffsetsCommand.Help.Bind(command => new OffsetsCommand(command, services)),
+            UiCommand.Help.Bind(command => new UiCommand(command, services))
         );
         root.AddGroup(
             "Operate",
             OperationsCommand.Create(services),
-            ReconcileCommand.Create(services),
-            SuspendCommands.CreateSuspend(services),
-            SuspendCommands.CreateResume(services),
+            ReconcileCommand.Help.Bind(command => new ReconcileCommand(command, services)),
+            SuspendCommands.SuspendHelp.Bind(command => new SuspendCommands(command, services, shouldSuspend: true)),
+            SuspendCommands.ResumeHelp.Bind(command => new SuspendCommands(command, services, shouldSuspend: false)),
             RebalanceCommand.Create(services),
-            ReplaceCommand.Create(services),
+            ReplaceCommand.Help.Bind(command => new ReplaceCommand(command, services)),
             BackupCommand.Create(services),
-            RemoveFinalizersCommand.Create(services)
+            RemoveFinalizersCommand.Help.Bind(command => new RemoveFinalizersCommand(command, services))
         );
         root.AddGroup(
             "Install and run",
-            BootstrapCommand.Create(services),
-            InstallCommand.Create(services),
-            CheckCommand.Create(services),
-            CheckUpgradeCommand.Create(services),
-            UninstallCommand.Create(services),
-            RunCommand.Create(services)
+            BootstrapCommand.Help.Bind(command => new BootstrapCommand(command, services)),
+            InstallCommand.Help.Bind(command => new InstallCommand(command, services)),
+            CheckCommand.Help.Bind(command => new CheckCommand(command, services)),
+            CheckUpgradeCommand.Help.Bind(command => new CheckUpgradeCommand(command, services)),
+            UninstallCommand.Help.Bind(command => new UninstallCommand(command, services)),
+            RunCommand.Help.Bind(command => new RunCommand(command, services))
         );
         root.AddGroup(
             "Other",
-            GenerateCommand.Create(services),
-            CompletionCommand.Create(services),
-            VersionCommand.Create(services),
-            DocsCommand.Create(services),
-            HelpCommand.Create(services)
+            GenerateCommand.Help.Bind(command => new GenerateCommand(command, services)),
+            CompletionCommand.Help.Bind(command => new CompletionCommand(command, services)),
+            VersionCommand.Help.Bind(command => new VersionCommand(command, services)),
+            DocsCommand.Help.Bind(command => new DocsCommand(command, services)),
+            HelpCommand.Help.Bind(command => new HelpCommand(command, services))
         );
 
         foreach (var option in GlobalOptions.Create())

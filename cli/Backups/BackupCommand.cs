@@ -5,7 +5,9 @@ namespace GitOpsKafka.Cli.Backups;
 /// <summary><c>gitopskafka backup</c> groups the commands that work on a backup without Kubernetes.</summary>
 internal static class BackupCommand
 {
-    private static readonly HelpSections Help = new(
+    private static readonly CommandHelp Help = new(
+        "backup",
+        "Work with a backup directly in its bucket or folder.",
         """
         # List the latest checkpoints of a backup in Amazon S3
         gitopskafka backup list --from s3://backups/production --region eu-west-1
@@ -22,16 +24,16 @@ internal static class BackupCommand
 
     public static Command Create(CliServices services)
     {
-        var command = new DocumentedCommand("backup", "Work with a backup directly in its bucket or folder.", Help);
-        var options = new BackupOptions(command, services);
-        command.ShareOptionsWith(
-            BackupCreateCommand.Create(services, options),
-            BackupListCommand.Create(services, options),
-            BackupVerifyCommand.Create(services, options),
-            BackupRestoreCommand.Create(services, options),
-            BackupCancelCommand.Create(services, options),
-            BackupOffsetsCommand.Create(services, options)
+        var group = new DocumentedCommand(Help);
+        var options = new BackupOptions(group, services);
+        group.ShareOptionsWith(
+            BackupCreateCommand.Help.Bind(command => new BackupCreateCommand(command, services, options)),
+            BackupListCommand.Help.Bind(command => new BackupListCommand(command, services, options)),
+            BackupVerifyCommand.Help.Bind(command => new BackupVerifyCommand(command, services, options)),
+            BackupRestoreCommand.Help.Bind(command => new BackupRestoreCommand(command, services, options)),
+            BackupCancelCommand.Help.Bind(command => new BackupCancelCommand(command, services, options)),
+            BackupOffsetsCommand.Help.Bind(command => new BackupOffsetsCommand(command, services, options))
         );
-        return command;
+        return group;
     }
 }

@@ -9,9 +9,11 @@ using Microsoft.Extensions.DependencyInjection;
 namespace GitOpsKafka.Cli.Backups;
 
 /// <summary><c>gitopskafka backup create</c> takes a backup without Kubernetes.</summary>
-internal static class BackupCreateCommand
+internal sealed class BackupCreateCommand(Command command, CliServices services, BackupOptions options) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "create",
+        "Create a backup of a cluster, or add a checkpoint to it.",
         """
         # Back up all topics and groups to a folder. A later run copies only the new records
         gitopskafka backup create --bootstrap-servers kafka:9092 --to /mnt/backup
@@ -27,52 +29,50 @@ internal static class BackupCreateCommand
         """
     );
 
-    public static Command Create(CliServices services, BackupOptions options)
+    private readonly Option<string?> _to = command.AddText(
+        "--to",
+        "The location to write to: s3://BUCKET/PREFIX, or an existing folder. Required.",
+        "LOCATION"
+    );
+    private readonly TargetClusterOptions _source = new(command, services, "to back up");
+    private readonly CreateOptions _create = new(command);
+    private readonly Option<bool> _verify = command.AddFlag(
+        "--verify",
+        "Compare the whole backup with Kafka, and copy again what differs. By default, each run checks a sample."
+    );
+    private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
+
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand("create", "Create a backup of a cluster, or add a checkpoint to it.", Help);
-        command.Add(options.To);
-        var source = new TargetClusterOptions(command, services, "to back up");
-        var create = new CreateOptions(command);
-        var verify = command.AddFlag(
-            "--verify",
-            "Compare the whole backup with Kafka, and copy again what differs. By default, each run checks a sample."
-        );
-        var output = command.AddOutput("text", "json", "yaml");
-        command.SetAction(RunAsync);
-        return command;
+        var settings = _create.Read();
+        var commit = _create.ReadCommit();
+        var timeout = _create.ReadTimeout();
+        using var client = _source.CreateClient()
+            ?? throw new CommandException("no cluster is specified; pass --bootstrap-servers");
 
-        async Task<int> RunAsync(ParseResult _, CancellationToken cancellationToken)
+        // The owner keeps the command from writing to the backup of another cluster, or to that of a KafkaBackup.
+        var cluster = await client.DescribeAsync([], cancellationToken);
+        settings = settings with { Owner = $"cli/{cluster.ClusterId}" };
+        using var store = await options.OpenOrCreateAsync(_to, settings.Owner, cancellationToken);
+
+        var reported = await ReportedGaps.ReadAsync(store.Repository, cancellationToken);
+        var progress = new CreateProgress(services.Console, store.Repository.Location, reported);
+        await using var metrics = new ServiceCollection().AddMetrics().BuildServiceProvider();
+        var meters = metrics.GetRequiredService<IMeterFactory>();
+        using var backup = new OneTimeBackup(store.Repository, client, settings, meters, services.Time)
         {
-            var settings = create.Read();
-            var commit = create.ReadCommit();
-            var timeout = create.ReadTimeout();
-            using var client = source.CreateClient()
-                ?? throw new CommandException("no cluster is specified; pass --bootstrap-servers");
+            Commit = commit,
+            Timeout = timeout,
+            ComparesAll = _verify.Value,
+            OnRound = progress.RoundEnded,
+        };
+        var run = await backup.RunAsync(cancellationToken);
 
-            // The owner keeps the command from writing to the backup of another cluster, or to that of a KafkaBackup.
-            var cluster = await client.DescribeAsync([], cancellationToken);
-            settings = settings with { Owner = $"cli/{cluster.ClusterId}" };
-            using var store = await options.OpenOrCreateAsync(settings.Owner, cancellationToken);
-
-            var reported = await ReportedGaps.ReadAsync(store.Repository, cancellationToken);
-            var progress = new CreateProgress(services.Console, store.Repository.Location, reported);
-            await using var metrics = new ServiceCollection().AddMetrics().BuildServiceProvider();
-            var meters = metrics.GetRequiredService<IMeterFactory>();
-            using var backup = new OneTimeBackup(store.Repository, client, settings, meters, services.Time)
-            {
-                Commit = commit,
-                Timeout = timeout,
-                ComparesAll = verify.Value,
-                OnRound = progress.RoundEnded,
-            };
-            var run = await backup.RunAsync(cancellationToken);
-
-            var result = progress.Finish(backup.Status, settings, run, backup.EarlierTopics ?? []);
-            services.Console.WriteResult(output.Value, result, () => [Summary(result)]);
-            if (result.Gaps.Count > 0)
-                await new ReportedGaps(backup.Status.Last!.Gaps).WriteAsync(store.Repository, cancellationToken);
-            return result.Complete ? ExitCode.Success : ExitCode.Findings;
-        }
+        var result = progress.Finish(backup.Status, settings, run, backup.EarlierTopics ?? []);
+        services.Console.WriteResult(_output.Value, result, () => [Summary(result)]);
+        if (result.Gaps.Count > 0)
+            await new ReportedGaps(backup.Status.Last!.Gaps).WriteAsync(store.Repository, cancellationToken);
+        return result.Complete ? ExitCode.Success : ExitCode.Findings;
     }
 
     private static StyledLine Summary(BackupCreateDocument result)

@@ -2,15 +2,16 @@ using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Cli.Backups;
 
 /// <summary><c>gitopskafka backup list</c> shows the points to which a backup can be restored.</summary>
-internal static class BackupListCommand
+internal sealed class BackupListCommand(Command command, CliServices services, BackupOptions options) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "list",
+        "List the checkpoints and the topics of a backup.",
         """
         # List the latest checkpoints in an S3-compatible store
         gitopskafka backup list --from s3://backups/production --endpoint https://s3.example.com
@@ -28,45 +29,32 @@ internal static class BackupListCommand
         """
     );
 
-    public static Command Create(CliServices services, BackupOptions options)
+    private readonly Option<bool> _topics = command.AddFlag(
+        "--topics",
+        "Show the topics instead of the checkpoints in the table, and count their records."
+    );
+    private readonly Option<int> _limit = command
+        .AddOption<int>("--limit", "The number of latest checkpoints to show, or 0 for all.", "COUNT")
+        .WithDefault(20);
+    private readonly Option<string> _output = command.AddOutput("table", "json", "yaml");
+
+    private readonly List<BackupException> _damage = [];
+
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand("list", "List the checkpoints and the topics of a backup.", Help);
-        var topics = command.AddFlag(
-            "--topics",
-            "Show the topics instead of the checkpoints in the table, and count their records."
-        );
-        var limit = command
-            .AddOption<int>("--limit", "The number of latest checkpoints to show, or 0 for all.", "COUNT")
-            .WithDefault(20);
-        var output = command.AddOutput("table", "json", "yaml");
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                if (limit.Value < 0)
-                    throw new CommandException("--limit must not be negative; pass 0 to show all checkpoints");
-                using var backup = await options.OpenAsync(cancellationToken);
-                var damage = new List<BackupException>();
-                var document = await ReadAsync(backup.Repository, limit.Value, topics.Value, damage, cancellationToken);
-                Write(services.Console, document, output.Value, topics.Value, damage);
-                return damage.Count == 0 && document.LastRecoverablePoint is not null
-                    ? ExitCode.Success
-                    : ExitCode.Findings;
-            }
-        );
-        return command;
+        if (_limit.Value < 0)
+            throw new CommandException("--limit must not be negative; pass 0 to show all checkpoints");
+        using var backup = await options.OpenAsync(cancellationToken);
+        var document = await ReadAsync(backup.Repository, cancellationToken);
+        Write(document);
+        return _damage.Count == 0 && document.LastRecoverablePoint is not null ? ExitCode.Success : ExitCode.Findings;
     }
 
-    private static async Task<BackupListDocument> ReadAsync(
-        BackupRepository repository,
-        int limit,
-        bool countsTopics,
-        List<BackupException> damage,
-        CancellationToken cancellationToken
-    )
+    private async Task<BackupListDocument> ReadAsync(BackupRepository repository, CancellationToken cancellationToken)
     {
         var reader = await BackupReader.OpenAsync(repository, cancellationToken);
-        var listing = await reader.ListAsync(damage.Add, cancellationToken);
-        var totals = new ListTotals(reader, damage.Add);
+        var listing = await reader.ListAsync(_damage.Add, cancellationToken);
+        var totals = new ListTotals(reader, _damage.Add);
         var checkpoints = await totals.AccumulateAsync(listing, cancellationToken);
         var topics = TopicsOf(listing).OrderBy(topic => topic.Name, StringComparer.Ordinal).ToList();
         return new BackupListDocument
@@ -78,16 +66,15 @@ internal static class BackupListCommand
             FirstRecoverablePoint = listing.FirstComplete?.ToSummary(),
             LastRecoverablePoint = listing.LastComplete?.ToSummary(),
             TotalCheckpoints = listing.Checkpoints.Count,
-            Checkpoints = limit == 0 ? checkpoints : [.. checkpoints.TakeLast(limit)],
-            Topics = countsTopics ? await totals.CountAsync(topics, cancellationToken) : topics,
-            Gaps = await ReadGapsAsync(reader, listing, damage, cancellationToken),
+            Checkpoints = _limit.Value == 0 ? checkpoints : [.. checkpoints.TakeLast(_limit.Value)],
+            Topics = _topics.Value ? await totals.CountAsync(topics, cancellationToken) : topics,
+            Gaps = await ReadGapsAsync(reader, listing, cancellationToken),
         };
     }
 
-    private static async Task<IReadOnlyList<BackupGap>> ReadGapsAsync(
+    private async Task<IReadOnlyList<BackupGap>> ReadGapsAsync(
         BackupReader reader,
         BackupListing listing,
-        List<BackupException> damage,
         CancellationToken cancellationToken
     )
     {
@@ -100,7 +87,7 @@ internal static class BackupListCommand
         }
         catch (BackupException exception) when (Damage.Of(exception) is not null)
         {
-            damage.Add(exception);
+            _damage.Add(exception);
             return [];
         }
     }
@@ -116,28 +103,22 @@ internal static class BackupListCommand
         }
     }
 
-    private static void Write(
-        CliConsole console,
-        BackupListDocument document,
-        string format,
-        bool showTopics,
-        List<BackupException> damage
-    )
+    private void Write(BackupListDocument document)
     {
         const int MaxWarnings = 10;
-        console.WriteResult(format, document, () =>
-            showTopics ? BackupLines.Topics(document.Topics) : BackupLines.Checkpoints(document.Checkpoints)
+        services.Console.WriteResult(_output.Value, document, () =>
+            _topics.Value ? BackupLines.Topics(document.Topics) : BackupLines.Checkpoints(document.Checkpoints)
         );
 
-        var warnings = damage
+        var warnings = _damage
             .Select(error => error.Message)
             .Distinct()
             .Concat(document.Gaps.Select(BackupLines.Gap))
             .ToList();
         foreach (var warning in warnings.Take(MaxWarnings))
-            console.Warn(warning);
+            services.Console.Warn(warning);
         if (warnings.Count > MaxWarnings)
-            console.Warn($"{warnings.Count - MaxWarnings} more warnings are not shown");
-        console.Note(BackupLines.Summary(document));
+            services.Console.Warn($"{warnings.Count - MaxWarnings} more warnings are not shown");
+        services.Console.Note(BackupLines.Summary(document));
     }
 }

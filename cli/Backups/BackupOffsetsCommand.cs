@@ -5,9 +5,12 @@ using GitOpsKafka.Cli.Output;
 namespace GitOpsKafka.Cli.Backups;
 
 /// <summary><c>gitopskafka backup offsets</c> prints the offset map of a completed restore.</summary>
-internal static class BackupOffsetsCommand
+internal sealed class BackupOffsetsCommand(Command command, CliServices services, BackupOptions options)
+    : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "offsets",
+        "Print how a restore mapped offsets, for applications that store offsets outside Kafka.",
         """
         # Print one line of JSON for each run of records. An offset between runs maps to the start of the next run
         gitopskafka backup offsets --from s3://backups/production --id undo-orders > offsets.jsonl
@@ -19,32 +22,22 @@ internal static class BackupOffsetsCommand
         """
     );
 
-    public static Command Create(CliServices services, BackupOptions options)
-    {
-        var command = new DocumentedCommand(
-            "offsets",
-            "Print how a restore mapped offsets, for applications that store offsets outside Kafka.",
-            Help
-        );
-        var idOption = RestoreOptions.AddId(command, "Required.");
-        command.Add(options.Journal);
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                var id = RestoreOptions.ReadRequiredId(idOption);
-                using var backup = await options.OpenForRestoreAsync(cancellationToken);
-                var journal = new RestoreJournal(backup.Repository, id);
-                if (await journal.ReadReportAsync(cancellationToken) is null)
-                    return services.Console.Fail(
-                        $"{backup.Repository.Location} has no completed restore {id}; "
-                            + "if it used --journal, pass the same location"
-                    );
+    private readonly Option<string?> _id = RestoreOptions.AddId(command, "Required.");
+    private readonly Option<string?> _journal = BackupOptions.AddJournal(command);
 
-                await journal.ReadOffsetsAsync(map => Write(services.Console, map), cancellationToken);
-                return ExitCode.Success;
-            }
-        );
-        return command;
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
+    {
+        var id = RestoreOptions.ReadRequiredId(_id);
+        using var backup = await options.OpenForRestoreAsync(_journal.Value, cancellationToken);
+        var journal = new RestoreJournal(backup.Repository, id);
+        if (await journal.ReadReportAsync(cancellationToken) is null)
+            return services.Console.Fail(
+                $"{backup.Repository.Location} has no completed restore {id}; "
+                    + "if it used --journal, pass the same location"
+            );
+
+        await journal.ReadOffsetsAsync(map => Write(services.Console, map), cancellationToken);
+        return ExitCode.Success;
     }
 
     private static void Write(CliConsole console, PartitionOffsetMap map)

@@ -66,43 +66,39 @@ internal sealed class BackupOptions(Command command, CliServices services)
         "FILE"
     );
 
-    /// <summary>The flag of the commands that call <see cref="OpenForRestoreAsync"/>.</summary>
-    public Option<string?> Journal { get; } =
-        CommonOptions.Text(
+    private Option[] S3Options =>
+        [_endpoint, _region, _virtualHosted, _caFile, _accessKeyId, _secretAccessKey, _serverSideEncryption, _kmsKeyId];
+
+    /// <summary>Adds the flag of the commands that call <see cref="OpenForRestoreAsync"/>.</summary>
+    public static Option<string?> AddJournal(Command command) =>
+        command.AddText(
             "--journal",
             "Keep the journal of the restore in this folder or s3://BUCKET/PREFIX, and write nothing to the backup. "
                 + "A bucket uses the same S3 flags as the backup.",
             "LOCATION"
         );
 
-    /// <summary>The flag of the command that calls <see cref="OpenOrCreateAsync"/>.</summary>
-    public Option<string?> To { get; } =
-        CommonOptions.Text(
-            "--to",
-            "The location to write to: s3://BUCKET/PREFIX, or an existing folder. Required.",
-            "LOCATION"
-        );
-
-    private Option[] S3Options =>
-        [_endpoint, _region, _virtualHosted, _caFile, _accessKeyId, _secretAccessKey, _serverSideEncryption, _kmsKeyId];
-
     /// <exception cref="CommandException">The flags are invalid.</exception>
     /// <exception cref="BackupException">The location has no backup that this release and key can read.</exception>
     public Task<OpenBackup> OpenAsync(CancellationToken cancellationToken) =>
-        OpenStoresAsync(_from, (store, _, key) => BackupRepository.OpenAsync(store, key, cancellationToken));
+        OpenStoresAsync(_from, journalLocation: null, (store, _, key) =>
+            BackupRepository.OpenAsync(store, key, cancellationToken)
+        );
 
     /// <summary>Opens the backup together with the journals of its restores.</summary>
     /// <inheritdoc cref="OpenAsync"/>
-    public Task<OpenBackup> OpenForRestoreAsync(CancellationToken cancellationToken) =>
-        OpenStoresAsync(_from, (store, journal, key) => RestoreStore.OpenAsync(store, journal, key, cancellationToken));
+    public Task<OpenBackup> OpenForRestoreAsync(string? journalLocation, CancellationToken cancellationToken) =>
+        OpenStoresAsync(_from, journalLocation, (store, journal, key) =>
+            RestoreStore.OpenAsync(store, journal, key, cancellationToken)
+        );
 
     /// <summary>Opens the backup of an owner for writing, and creates it if the location has none.</summary>
     /// <inheritdoc cref="OpenAsync"/>
-    public Task<OpenBackup> OpenOrCreateAsync(string owner, CancellationToken cancellationToken)
+    public Task<OpenBackup> OpenOrCreateAsync(Option<string?> to, string owner, CancellationToken cancellationToken)
     {
         if (_from.Value is not null)
             throw new CommandException("--from names a backup to read; pass the location to write to in --to");
-        return OpenStoresAsync(To, (store, _, key) =>
+        return OpenStoresAsync(to, journalLocation: null, (store, _, key) =>
             BackupRepository.OpenOrCreateAsync(store, owner, key, services.Time, cancellationToken)
         );
     }
@@ -110,16 +106,17 @@ internal sealed class BackupOptions(Command command, CliServices services)
     /// <param name="open">Takes the store of the backup, that of the journals, and the encryption key.</param>
     private async Task<OpenBackup> OpenStoresAsync(
         Option<string?> flag,
+        string? journalLocation,
         Func<IObjectStore, IObjectStore?, EncryptionKey?, Task<BackupRepository>> open
     )
     {
-        var location = ReadLocation(flag);
+        var location = ReadLocation(flag, journalLocation);
         var key = EncryptionKey.Load(ReadPath(_encryptionKey));
         var store = ObjectStores.Open(location, services.Time);
         IObjectStore? journal = null;
         try
         {
-            if (Journal.Value is { } journalLocation)
+            if (journalLocation is not null)
                 journal = ObjectStores.Open(ReadJournal(journalLocation), services.Time);
             return new OpenBackup(await open(store, journal, key), store, journal);
         }
@@ -142,19 +139,19 @@ internal sealed class BackupOptions(Command command, CliServices services)
             : throw new CommandException($"{option.Name}: no such file; pass the path of a file");
     }
 
-    private StorageLocation ReadLocation(Option<string?> flag)
+    private StorageLocation ReadLocation(Option<string?> flag, string? journalLocation)
     {
         if (flag.Value is not { Length: > 0 } location)
             throw new CommandException(
                 $"no backup is specified; pass {flag.Name} s3://BUCKET/PREFIX or {flag.Name} FOLDER"
             );
         if (location.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase))
-            return new StorageLocation { S3 = ReadS3(flag, location[S3Scheme.Length..]) };
+            return new StorageLocation { S3 = ReadS3(flag.Name, location[S3Scheme.Length..]) };
         if (location.Contains("://", StringComparison.Ordinal))
             throw new CommandException(
                 $"{flag.Name}: expected s3://BUCKET/PREFIX or a folder; pass a server's URL in --endpoint"
             );
-        var hasJournalBucket = Journal.Value?.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase) == true;
+        var hasJournalBucket = journalLocation?.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase) == true;
         if (!hasJournalBucket && Array.Find(S3Options, option => option.IsSet) is { } unused)
             throw new CommandException($"{unused.Name} needs a bucket; pass {flag.Name} s3://BUCKET/PREFIX");
 
@@ -167,7 +164,7 @@ internal sealed class BackupOptions(Command command, CliServices services)
     private StorageLocation ReadJournal(string location)
     {
         if (location.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase))
-            return new StorageLocation { S3 = ReadS3(Journal, location[S3Scheme.Length..]) };
+            return new StorageLocation { S3 = ReadS3("--journal", location[S3Scheme.Length..]) };
         if (location.Length == 0 || location.Contains("://", StringComparison.Ordinal))
             throw new CommandException("--journal: expected s3://BUCKET/PREFIX or a folder");
 
@@ -178,12 +175,12 @@ internal sealed class BackupOptions(Command command, CliServices services)
             : throw new CommandException($"--journal {folder}: no such folder; create it first");
     }
 
-    private S3Location ReadS3(Option flag, string bucketAndPrefix)
+    private S3Location ReadS3(string flag, string bucketAndPrefix)
     {
         var parts = bucketAndPrefix.Split('/', 2);
         var hasCredentials = parts[0].Contains(':', StringComparison.Ordinal);
         if (parts[0].Length == 0 || hasCredentials || parts[0].Contains('@', StringComparison.Ordinal))
-            throw new CommandException($"{flag.Name}: expected s3://BUCKET/PREFIX, without a server or credentials");
+            throw new CommandException($"{flag}: expected s3://BUCKET/PREFIX, without a server or credentials");
         if (_serverSideEncryption.Value == "AES256" && _kmsKeyId.Value is not null)
             throw new CommandException(
                 "--kms-key-id cannot be used with AES256; pass --server-side-encryption aws:kms"

@@ -9,9 +9,12 @@ using GitOpsKafka.Queries;
 namespace GitOpsKafka.Cli.Backups;
 
 /// <summary><c>gitopskafka backup restore</c> restores topics from a backup without Kubernetes.</summary>
-internal static class BackupRestoreCommand
+internal sealed class BackupRestoreCommand(Command command, CliServices services, BackupOptions options)
+    : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "restore",
+        "Restore topics and the offsets of their consumer groups into missing or empty topics.",
         """
         # Show what the latest checkpoints would restore
         gitopskafka backup restore --from s3://backups/production --dry-run
@@ -30,55 +33,42 @@ internal static class BackupRestoreCommand
         """
     );
 
-    public static Command Create(CliServices services, BackupOptions options)
-    {
-        var command = new DocumentedCommand(
-            "restore",
-            "Restore topics and the offsets of their consumer groups into missing or empty topics.",
-            Help
-        );
-        var target = new TargetClusterOptions(command, services);
-        var restore = new RestoreOptions(command);
-        command.Add(options.Journal);
-        var dryRun = command.AddFlag(
-            "--dry-run",
-            "Print what would change, and change nothing. With --bootstrap-servers, also check the target cluster."
-        );
-        var output = command.AddOutput("text", "json", "yaml");
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                var settings = restore.Read();
-                using var client = target.CreateClient(settings);
-                if (client is null && !dryRun.Value)
-                    throw TargetClusterOptions.Missing();
-                using var backup = await options.OpenForRestoreAsync(cancellationToken);
+    private readonly TargetClusterOptions _target = new(command, services);
+    private readonly RestoreOptions _restore = new(command);
+    private readonly Option<string?> _journal = BackupOptions.AddJournal(command);
+    private readonly Option<bool> _dryRun = command.AddFlag(
+        "--dry-run",
+        "Print what would change, and change nothing. With --bootstrap-servers, also check the target cluster."
+    );
+    private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
 
-                // This request is not retried, so that a wrong address or password fails immediately.
-                var cluster = client is null ? null : await client.DescribeAsync([], cancellationToken);
-                if (settings.Id.Length == 0 && cluster is not null)
-                    settings = settings with { Id = RestoreIds.Derive(settings, cluster.ClusterId) };
-                var format = output.Value;
-                return client is null || dryRun.Value
-                    ? await PreviewAsync(services, backup.Repository, client, settings, format, cancellationToken)
-                    : await RestoreAsync(services, backup.Repository, client, settings, format, cancellationToken);
-            }
-        );
-        return command;
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
+    {
+        var settings = _restore.Read();
+        using var client = _target.CreateClient(settings);
+        if (client is null && !_dryRun.Value)
+            throw TargetClusterOptions.Missing();
+        using var backup = await options.OpenForRestoreAsync(_journal.Value, cancellationToken);
+
+        // This request is not retried, so that a wrong address or password fails immediately.
+        var cluster = client is null ? null : await client.DescribeAsync([], cancellationToken);
+        if (settings.Id.Length == 0 && cluster is not null)
+            settings = settings with { Id = RestoreIds.Derive(settings, cluster.ClusterId) };
+        return client is null || _dryRun.Value
+            ? await PreviewAsync(backup.Repository, client, settings, cancellationToken)
+            : await RestoreAsync(backup.Repository, client, settings, cancellationToken);
     }
 
-    private static async Task<int> PreviewAsync(
-        CliServices services,
+    private async Task<int> PreviewAsync(
         BackupRepository repository,
         ClusterClient? client,
         RestoreSettings settings,
-        string format,
         CancellationToken cancellationToken
     )
     {
         var (plan, fault) = await PlanAsync(repository, client, settings, services.Time, cancellationToken);
         var document = RestorePlanDocument.Of(settings.Id, plan) with { Fault = fault };
-        services.Console.WriteResult(format, document, () =>
+        services.Console.WriteResult(_output.Value, document, () =>
             RestoreLines.Topics(document).Concat(MissingLines.Table(document.Missing))
         );
         foreach (var warning in RestoreStatus.Limit(plan.Warnings))
@@ -155,16 +145,15 @@ internal static class BackupRestoreCommand
         $"Restore {id} already completed at {Durations.FormatTime(report.FinishedAt.GetValueOrDefault())}, and does "
         + "not run again. To restore the topics again, pass a new --id.";
 
-    private static async Task<int> RestoreAsync(
-        CliServices services,
+    private async Task<int> RestoreAsync(
         BackupRepository repository,
         ClusterClient client,
         RestoreSettings settings,
-        string format,
         CancellationToken cancellationToken
     )
     {
         var console = services.Console;
+        var format = _output.Value;
         using var runner = RestoreWatcher.CreateRunner(repository, client, settings, services.Time);
         console.Note($"running restore {settings.Id}; if it is interrupted, repeat the command to resume it");
         await new RestoreWatcher(runner, console, services.Time).WatchAsync(runner.RunAsync(cancellationToken));

@@ -8,9 +8,11 @@ using GitOpsKafka.Cli.Output;
 namespace GitOpsKafka.Cli.Backups;
 
 /// <summary><c>gitopskafka backup verify</c> finds the missing and damaged objects of a backup.</summary>
-internal static class BackupVerifyCommand
+internal sealed class BackupVerifyCommand(Command command, CliServices services, BackupOptions options) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "verify",
+        "Check that no object of a backup is missing or damaged.",
         """
         # Download and check every object
         gitopskafka backup verify --from s3://backups/production --region eu-west-1
@@ -28,64 +30,49 @@ internal static class BackupVerifyCommand
         """
     );
 
-    public static Command Create(CliServices services, BackupOptions options)
+    private readonly Option<bool> _quick = command.AddFlag(
+        "--quick",
+        "Check only the hash chain, the presence of the objects and their sizes, without downloading records."
+    );
+    private readonly Option<string?> _expected = command.AddText(
+        "--expect-hash",
+        "The hash of a checkpoint that the backup must contain. It reveals the loss of the latest checkpoints.",
+        "HASH"
+    );
+    private readonly Option<bool> _against = command.AddFlag(
+        "--against-cluster",
+        "Also compare every record of the last recovery point with the cluster that was backed up."
+    );
+    private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
+    private readonly TargetClusterOptions _cluster = new(command, services, "that was backed up");
+
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand("verify", "Check that no object of a backup is missing or damaged.", Help);
-        var quick = command.AddFlag(
-            "--quick",
-            "Check only the hash chain, the presence of the objects and their sizes, without downloading records."
-        );
-        var expected = command.AddText(
-            "--expect-hash",
-            "The hash of a checkpoint that the backup must contain. It reveals the loss of the latest checkpoints.",
-            "HASH"
-        );
-        var against = command.AddFlag(
-            "--against-cluster",
-            "Also compare every record of the last recovery point with the cluster that was backed up."
-        );
-        var output = command.AddOutput("text", "json", "yaml");
-        var cluster = new TargetClusterOptions(command, services, "that was backed up");
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                var hash = expected.Value;
-                if (hash is not null && (hash.Length != 64 || !hash.All(char.IsAsciiHexDigit)))
-                    throw new CommandException(
-                        "--expect-hash: expected the 64 hexadecimal digits of a checkpoint's hash"
-                    );
+        var hash = _expected.Value;
+        if (hash is not null && (hash.Length != 64 || !hash.All(char.IsAsciiHexDigit)))
+            throw new CommandException("--expect-hash: expected the 64 hexadecimal digits of a checkpoint's hash");
 
-                using var client = cluster.CreateClient();
-                if (against.Value != (client is not null))
-                    throw new CommandException(
-                        "to compare with Kafka, pass both --against-cluster and --bootstrap-servers"
-                    );
+        using var client = _cluster.CreateClient();
+        if (_against.Value != (client is not null))
+            throw new CommandException("to compare with Kafka, pass both --against-cluster and --bootstrap-servers");
 
-                SourceComparison? source = null;
-                VerificationReport report;
-                try
-                {
-                    using var backup = await options.OpenAsync(cancellationToken);
-                    if (client is not null)
-                        source = await SourceComparison.RunAsync(
-                            backup.Repository,
-                            client,
-                            services.Time,
-                            cancellationToken
-                        );
-                    var download = !quick.Value;
-                    report = await BackupVerifier.VerifyAsync(backup.Repository, download, hash, cancellationToken);
-                }
-                catch (BackupException exception) when (Damage.Of(exception) is { } damage)
-                {
-                    report = new VerificationReport { Findings = [new BackupFinding(damage.Key, damage.Problem, [])] };
-                }
+        SourceComparison? source = null;
+        VerificationReport report;
+        try
+        {
+            using var backup = await options.OpenAsync(cancellationToken);
+            if (client is not null)
+                source = await SourceComparison.RunAsync(backup.Repository, client, services.Time, cancellationToken);
+            var download = !_quick.Value;
+            report = await BackupVerifier.VerifyAsync(backup.Repository, download, hash, cancellationToken);
+        }
+        catch (BackupException exception) when (Damage.Of(exception) is { } damage)
+        {
+            report = new VerificationReport { Findings = [new BackupFinding(damage.Key, damage.Problem, [])] };
+        }
 
-                Write(services.Console, report, source, output.Value);
-                return report.IsIntact ? source?.Code ?? ExitCode.Success : ExitCode.Findings;
-            }
-        );
-        return command;
+        Write(services.Console, report, source, _output.Value);
+        return report.IsIntact ? source?.Code ?? ExitCode.Success : ExitCode.Findings;
     }
 
     private static void Write(CliConsole console, VerificationReport report, SourceComparison? source, string format)

@@ -7,9 +7,11 @@ using GitOpsKafka.Standalone.Demo.Remote;
 namespace GitOpsKafka.Cli.Check;
 
 /// <summary><c>gitopskafka check</c> diagnoses a cluster and the installation in it. It changes nothing.</summary>
-internal static class CheckCommand
+internal sealed class CheckCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "check",
+        "Check the cluster and the installation, and print a remedy for each problem.",
         """
         # Check whether you can install GitOpsKafka in the current cluster
         gitopskafka check --pre
@@ -24,44 +26,31 @@ internal static class CheckCommand
         """
     );
 
-    public static Command Create(CliServices services)
+    private readonly Option<bool> _pre = command.AddFlag("--pre", "Check only the prerequisites of an installation.");
+    private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
+    private readonly TargetOptions _target = new(command, services, hasTimeout: false);
+
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand(
-            "check",
-            "Check the cluster and the installation, and print a remedy for each problem.",
-            Help
-        );
-        var pre = command.AddFlag("--pre", "Check only the prerequisites of an installation.");
-        var output = command.AddOutput("text", "json", "yaml");
-        var target = new TargetOptions(command, services, hasTimeout: false);
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                using var access = target.Connect();
-                var installation = new LiveInstallation(access.Api, target.ReadNamespace());
-                var isPre = pre.Value;
-                if (DemoClient.Find(access.Api) is not null)
-                {
-                    var ofDemo = await new DemoChecks(access, services.Time).RunAsync(isPre, cancellationToken);
-                    return Print(ofDemo, output.Value, services.Console);
-                }
+        using var access = _target.Connect();
+        var installation = new LiveInstallation(access.Api, _target.ReadNamespace());
+        var isPre = _pre.Value;
+        if (DemoClient.Find(access.Api) is not null)
+        {
+            var ofDemo = await new DemoChecks(access, services.Time).RunAsync(isPre, cancellationToken);
+            return Print(ofDemo, _output.Value, services.Console);
+        }
 
-                var prerequisites = new PrerequisiteChecks(installation, access.Diagnostics)
-                {
-                    RequiresPermissions = isPre,
-                };
-                var results = await prerequisites.RunAsync(cancellationToken);
-                // The first check fails if the API server is unusable.
-                if (!isPre && results[0].Status != CheckStatus.Failed)
-                {
-                    var checks = new InstallationChecks(installation, access.Diagnostics, services.Time);
-                    results.AddRange(await checks.RunAsync(cancellationToken));
-                }
+        var prerequisites = new PrerequisiteChecks(installation, access.Diagnostics) { RequiresPermissions = isPre };
+        var results = await prerequisites.RunAsync(cancellationToken);
+        // The first check fails if the API server is unusable.
+        if (!isPre && results[0].Status != CheckStatus.Failed)
+        {
+            var checks = new InstallationChecks(installation, access.Diagnostics, services.Time);
+            results.AddRange(await checks.RunAsync(cancellationToken));
+        }
 
-                return Print(results, output.Value, services.Console);
-            }
-        );
-        return command;
+        return Print(results, _output.Value, services.Console);
     }
 
     private static int Print(List<CheckResult> checks, string format, CliConsole console)

@@ -12,11 +12,13 @@ namespace GitOpsKafka.Cli.Check;
 /// <c>gitopskafka check-upgrade</c> lists the operations that must finish before an upgrade. The Helm chart runs it as a
 /// pre-upgrade hook.
 /// </summary>
-internal static class CheckUpgradeCommand
+internal sealed class CheckUpgradeCommand(Command command, CliServices services) : ICommandAction
 {
     private const string CheckName = "upgrade";
 
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "check-upgrade",
+        "List the operations of an earlier release that must finish before an upgrade to this version.",
         """
         # Check all namespaces before you upgrade with Kustomize
         gitopskafka check-upgrade -A
@@ -31,35 +33,25 @@ internal static class CheckUpgradeCommand
         """
     );
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand(
-            "check-upgrade",
-            "List the operations of an earlier release that must finish before an upgrade to this version.",
-            Help
-        );
-        var namespaceOption = command.AddNamespace(
-            "A comma-separated list of namespaces. Defaults to the namespace of the current context."
-        );
-        var allNamespaces = command.AddAllNamespaces();
-        var kubernetes = new KubernetesOptions(command, services);
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                using var access = kubernetes.Connect();
-                var namespaces = allNamespaces.Value ? null : namespaceOption.Value ?? access.Namespace;
-                if (namespaces is not null && namespaces.Split(',').Any(string.IsNullOrWhiteSpace))
-                    throw new CommandException("--namespace contains an empty name; use -A for all namespaces");
-                if (!await PassesAsync(access.Api, namespaces, services.Console, cancellationToken))
-                    return ExitCode.Findings;
+    private readonly Option<string?> _namespace = command.AddNamespace(
+        "A comma-separated list of namespaces. Defaults to the namespace of the current context."
+    );
+    private readonly Option<bool> _allNamespaces = command.AddAllNamespaces();
+    private readonly KubernetesOptions _kubernetes = new(command, services);
 
-                var scope = namespaces ?? "any namespace";
-                var message = $"no operation in {scope} prevents an upgrade to {ProductVersion.Number}";
-                services.Console.Write(CheckLines.Of(CheckResult.Passed(CheckName, message)));
-                return ExitCode.Success;
-            }
-        );
-        return command;
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
+    {
+        using var access = _kubernetes.Connect();
+        var namespaces = _allNamespaces.Value ? null : _namespace.Value ?? access.Namespace;
+        if (namespaces is not null && namespaces.Split(',').Any(string.IsNullOrWhiteSpace))
+            throw new CommandException("--namespace contains an empty name; use -A for all namespaces");
+        if (!await PassesAsync(access.Api, namespaces, services.Console, cancellationToken))
+            return ExitCode.Findings;
+
+        var scope = namespaces ?? "any namespace";
+        var message = $"no operation in {scope} prevents an upgrade to {ProductVersion.Number}";
+        services.Console.Write(CheckLines.Of(CheckResult.Passed(CheckName, message)));
+        return ExitCode.Success;
     }
 
     /// <summary>Prints each operation that prevents the upgrade, and returns whether there is none.</summary>

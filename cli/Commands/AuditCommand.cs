@@ -9,7 +9,9 @@ namespace GitOpsKafka.Cli.Commands;
 /// </summary>
 internal static class AuditCommand
 {
-    private static readonly HelpSections Help = new(
+    private static readonly CommandHelp Help = new(
+        "audit",
+        "Read and verify the audit log.",
         """
         # List the changes of the last 24 hours, from the installation in the cluster of the current context
         gitopskafka audit list --since 24h
@@ -32,16 +34,16 @@ internal static class AuditCommand
 
     public static Command Create(CliServices services)
     {
-        var command = new DocumentedCommand("audit", "Read and verify the audit log.", Help);
-        var logOptions = new AuditLogOptions(command, services, hasFile: true);
-        command.ShareOptionsWith(
-            AuditListCommand.Create(services, logOptions),
-            AuditShowCommand.Create(services, logOptions),
-            AuditStateCommand.Create(services, logOptions),
-            AuditVerifyCommand.Create(services, logOptions),
-            AuditFollowCommand.Create(services, logOptions),
-            AuditExportCommand.Create(services, logOptions)
+        var group = new DocumentedCommand(Help);
+        var logOptions = new AuditLogOptions(group, services, hasFile: true);
+        group.ShareOptionsWith(
+            AuditListCommand.Help.Bind(command => new AuditListCommand(command, services, logOptions)),
+            AuditShowCommand.Help.Bind(command => new AuditShowCommand(command, services, logOptions)),
+            AuditStateCommand.Help.Bind(command => new AuditStateCommand(command, services, logOptions)),
+            AuditVerifyCommand.Help.Bind(command => new AuditVerifyCommand(command, services, logOptions)),
+            AuditFollowCommand.Help.Bind(command => new AuditFollowCommand(command, services, logOptions)),
+            AuditExportCommand.Help.Bind(command => new AuditExportCommand(command, services, logOptions))
         );
-        return command;
+        return group;
     }
 }

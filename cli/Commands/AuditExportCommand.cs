@@ -8,9 +8,13 @@ namespace GitOpsKafka.Cli.Commands;
 /// <summary>
 /// <c>gitopskafka audit export</c> prints the audit log in a format that can be verified without Kafka.
 /// </summary>
-internal static class AuditExportCommand
+internal sealed class AuditExportCommand(Command command, CliServices services, AuditLogOptions logOptions)
+    : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "export",
+        "Export the audit log as JSON Lines, with the partition, offset, timestamp, key and base64 value "
+            + "of each record.",
         """
         # Export the audit log to a file
         gitopskafka audit export > audit.jsonl
@@ -24,30 +28,19 @@ internal static class AuditExportCommand
         """
     );
 
-    public static Command Create(CliServices services, AuditLogOptions logOptions)
-    {
-        var command = new DocumentedCommand(
-            "export",
-            "Export the audit log as JSON Lines, with the partition, offset, timestamp, key and base64 value "
-                + "of each record.",
-            Help
-        );
-        var log = new AuditLogOpener(command, services, logOptions);
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                using var auditLog = await log.OpenAsync(cancellationToken);
-                var count = 0;
-                await foreach (var record in auditLog.Source.ReadSnapshotAsync(cancellationToken))
-                {
-                    services.Console.WriteData(FileAuditLogSource.FormatLine(record));
-                    count++;
-                }
+    private readonly AuditLogOpener _log = new(command, services, logOptions);
 
-                services.Console.Note($"exported {Print.Count(count, "record")}");
-                return ExitCode.Success;
-            }
-        );
-        return command;
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
+    {
+        using var auditLog = await _log.OpenAsync(cancellationToken);
+        var count = 0;
+        await foreach (var record in auditLog.Source.ReadSnapshotAsync(cancellationToken))
+        {
+            services.Console.WriteData(FileAuditLogSource.FormatLine(record));
+            count++;
+        }
+
+        services.Console.Note($"exported {Print.Count(count, "record")}");
+        return ExitCode.Success;
     }
 }

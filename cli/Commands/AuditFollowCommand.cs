@@ -7,9 +7,13 @@ using GitOpsKafka.Queries.Audit;
 namespace GitOpsKafka.Cli.Commands;
 
 /// <summary><c>gitopskafka audit follow</c> prints events as they are published.</summary>
-internal static class AuditFollowCommand
+internal sealed class AuditFollowCommand(Command command, CliServices services, AuditLogOptions logOptions)
+    : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "follow",
+        "Stream events as they are published. JSON output has one line per event, and YAML output has "
+            + "one document per event.",
         """
         # Stream new events
         gitopskafka audit follow
@@ -26,38 +30,27 @@ internal static class AuditFollowCommand
         """
     );
 
-    public static Command Create(CliServices services, AuditLogOptions logOptions)
-    {
-        var command = new DocumentedCommand(
-            "follow",
-            "Stream events as they are published. JSON output has one line per event, and YAML output has "
-                + "one document per event.",
-            Help
-        );
-        var output = command.AddOutput("text", "json", "yaml");
-        var filter = new AuditFilterOptions(command);
-        var log = new AuditLogOpener(command, services, logOptions);
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                var entryFilter = filter.Read(services.Time);
-                using var auditLog = await log.OpenAsync(cancellationToken);
-                var format = output.Value;
-                await foreach (var record in auditLog.Source.FollowAsync(entryFilter.Since, cancellationToken))
-                {
-                    if (EventCodec.Decode(record.Bytes) is DecodedEvent.Known known)
-                        Print(services.Console, new AuditLogEntry(record, known.Envelope), entryFilter, format);
-                    else
-                        services.Console.Warn(
-                            $"skipped the record at partition {record.Partition} offset {record.Offset}: "
-                                + "this version does not recognize it as an event"
-                        );
-                }
+    private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
+    private readonly AuditFilterOptions _filter = new(command);
+    private readonly AuditLogOpener _log = new(command, services, logOptions);
 
-                return ExitCode.Success;
-            }
-        );
-        return command;
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
+    {
+        var entryFilter = _filter.Read(services.Time);
+        using var auditLog = await _log.OpenAsync(cancellationToken);
+        var format = _output.Value;
+        await foreach (var record in auditLog.Source.FollowAsync(entryFilter.Since, cancellationToken))
+        {
+            if (EventCodec.Decode(record.Bytes) is DecodedEvent.Known known)
+                Print(services.Console, new AuditLogEntry(record, known.Envelope), entryFilter, format);
+            else
+                services.Console.Warn(
+                    $"skipped the record at partition {record.Partition} offset {record.Offset}: "
+                        + "this version does not recognize it as an event"
+                );
+        }
+
+        return ExitCode.Success;
     }
 
     private static void Print(CliConsole console, AuditLogEntry entry, AuditLogFilter filter, string format)

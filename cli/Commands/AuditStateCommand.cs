@@ -9,9 +9,12 @@ using GitOpsKafka.Queries.Audit;
 namespace GitOpsKafka.Cli.Commands;
 
 /// <summary><c>gitopskafka audit state</c> prints the state of resources at a past time.</summary>
-internal static class AuditStateCommand
+internal sealed class AuditStateCommand(Command command, CliServices services, AuditLogOptions logOptions)
+    : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "state",
+        "Show the manifests of resources at a past time, and the commits that produced them.",
         """
         # Show a topic as it was at a point in time, with the commit and the author that produced it
         gitopskafka audit state topic/streaming/orders.v1 --at 2026-03-01T12:00:00Z
@@ -26,41 +29,33 @@ internal static class AuditStateCommand
         """
     );
 
-    public static Command Create(CliServices services, AuditLogOptions logOptions)
+    private readonly Argument<string?> _resource = command.AddOptionalArgument(
+        "RESOURCE",
+        "KIND/NAMESPACE/NAME, or KIND/NAME with --namespace. Defaults to all resources."
+    );
+    private readonly Option<string?> _at = command.AddText(
+        "--at",
+        "A timestamp, such as 2026-03-01T12:00:00Z, or a duration before now, such as 1h30m or 7d. "
+            + "Defaults to now.",
+        "WHEN"
+    );
+    private readonly Option<string?> _namespace = command.AddNamespace(
+        "Show only resources in this namespace. Defaults to all namespaces."
+    );
+    private readonly Option<string> _output = command.AddOutput("yaml", "json");
+    private readonly AuditLogOpener _log = new(command, services, logOptions);
+
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand(
-            "state",
-            "Show the manifests of resources at a past time, and the commits that produced them.",
-            Help
-        );
-        var resource = command.AddOptionalArgument(
-            "RESOURCE",
-            "KIND/NAMESPACE/NAME, or KIND/NAME with --namespace. Defaults to all resources."
-        );
-        var at = command.AddText(
-            "--at",
-            "A timestamp, such as 2026-03-01T12:00:00Z, or a duration before now, such as 1h30m or 7d. "
-                + "Defaults to now.",
-            "WHEN"
-        );
-        var @namespace = command.AddNamespace("Show only resources in this namespace. Defaults to all namespaces.");
-        var output = command.AddOutput("yaml", "json");
-        var log = new AuditLogOpener(command, services, logOptions);
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                var time = ParseTime(at.Value, services.Time.GetUtcNow());
-                var scope = @namespace.Value;
-                var query = resource.Value is { } text
-                    ? new PastStateQuery(time, AuditFilterOptions.ParseResource("resource", text, scope))
-                    : new PastStateQuery(time, Namespace: scope);
-                using var auditLog = await log.OpenAsync(cancellationToken);
-                var state = await query.RunAsync(auditLog.Source, cancellationToken);
-                services.Console.WriteDocument(output.Value, state);
-                return Summarize(services.Console, query, state);
-            }
-        );
-        return command;
+        var time = ParseTime(_at.Value, services.Time.GetUtcNow());
+        var scope = _namespace.Value;
+        var query = _resource.Value is { } text
+            ? new PastStateQuery(time, AuditFilterOptions.ParseResource("resource", text, scope))
+            : new PastStateQuery(time, Namespace: scope);
+        using var auditLog = await _log.OpenAsync(cancellationToken);
+        var state = await query.RunAsync(auditLog.Source, cancellationToken);
+        services.Console.WriteDocument(_output.Value, state);
+        return Summarize(services.Console, query, state);
     }
 
     private static DateTimeOffset ParseTime(string? text, DateTimeOffset now)

@@ -9,9 +9,12 @@ using GitOpsKafka.Queries.Audit;
 namespace GitOpsKafka.Cli.Commands;
 
 /// <summary><c>gitopskafka audit verify</c> checks that no event was altered, removed, inserted or reordered.</summary>
-internal static class AuditVerifyCommand
+internal sealed class AuditVerifyCommand(Command command, CliServices services, AuditLogOptions logOptions)
+    : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "verify",
+        "Verify the hash chains to detect altered, removed, inserted or reordered events.",
         """
         # Verify the audit log, and compare it with the signed audit checkpoint of the installation
         gitopskafka audit verify
@@ -36,70 +39,60 @@ internal static class AuditVerifyCommand
         """
     );
 
-    public static Command Create(CliServices services, AuditLogOptions logOptions)
+    private readonly Option<string?> _heads = command.AddText(
+        "--heads",
+        "Path to the output of an earlier 'audit verify -o json'. "
+            + "Each hash chain must still contain the head that was saved there.",
+        "FILE"
+    );
+    private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
+    private readonly CheckpointOptions _checkpoint = new(command, services);
+    private readonly AuditLogOpener _log = new(command, services, logOptions);
+
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand(
-            "verify",
-            "Verify the hash chains to detect altered, removed, inserted or reordered events.",
-            Help
-        );
-        var heads = command.AddText(
-            "--heads",
-            "Path to the output of an earlier 'audit verify -o json'. "
-                + "Each hash chain must still contain the head that was saved there.",
-            "FILE"
-        );
-        var output = command.AddOutput("text", "json", "yaml");
-        var checkpointOptions = new CheckpointOptions(command, services);
-        var log = new AuditLogOpener(command, services, logOptions);
-        command.SetAction(RunAsync);
-        return command;
+        var savedHeads = _heads.Value is { } file
+            ? await ReadHeadsAsync(services.FullPath(file), cancellationToken)
+            : [];
+        using var auditLog = await _log.OpenAsync(cancellationToken);
+        var evidence = await _checkpoint.ReadAsync(auditLog, cancellationToken);
+        var console = services.Console;
+        var now = services.Time.GetUtcNow();
+        AuditLogReport report;
+        CheckpointResult? checkpoint = null;
+        if (evidence is null)
+            report = await AuditLogVerification.VerifyAsync(auditLog.Source, savedHeads, cancellationToken);
+        else
+            (report, checkpoint) = await CheckpointVerification.VerifyAsync(
+                auditLog.Source,
+                savedHeads,
+                evidence,
+                now,
+                cancellationToken
+            );
 
-        async Task<int> RunAsync(ParseResult _, CancellationToken cancellationToken)
+        var anchor = AuditLogAnchor.Of(report, checkpoint?.Heads ?? [], savedHeads);
+        var document = VerificationDocument.Of(report) with
         {
-            var savedHeads = heads.Value is { } file
-                ? await ReadHeadsAsync(services.FullPath(file), cancellationToken)
-                : [];
-            using var auditLog = await log.OpenAsync(cancellationToken);
-            var evidence = await checkpointOptions.ReadAsync(auditLog, cancellationToken);
-            var console = services.Console;
-            var now = services.Time.GetUtcNow();
-            AuditLogReport report;
-            CheckpointResult? checkpoint = null;
-            if (evidence is null)
-                report = await AuditLogVerification.VerifyAsync(auditLog.Source, savedHeads, cancellationToken);
-            else
-                (report, checkpoint) = await CheckpointVerification.VerifyAsync(
-                    auditLog.Source,
-                    savedHeads,
-                    evidence,
-                    now,
-                    cancellationToken
-                );
-
-            var anchor = AuditLogAnchor.Of(report, checkpoint?.Heads ?? [], savedHeads);
-            var document = VerificationDocument.Of(report) with
-            {
-                IsAnchored = anchor.Exists,
-                UnanchoredEvents = anchor.NewerEvents,
-                Checkpoint = checkpoint,
-            };
-            console.WriteResult(output.Value, document, () => VerificationLines.Of(report));
-            if (checkpoint is not null)
-            {
-                foreach (var note in CheckpointLines.Notes(checkpoint))
-                    console.Note(note);
-                if (evidence is { IsForExport: false } && CheckpointLines.StaleWarning(checkpoint, now) is { } warning)
-                    console.Warn(warning);
-            }
-
-            if (report.IsIntact)
-                console.Note(VerificationLines.Proof(anchor));
-            console.Note(VerificationLines.Summary(report, anchor.Exists));
-            if (!report.IsIntact)
-                return ExitCode.Findings;
-            return anchor.Exists ? ExitCode.Success : ExitCode.NotAnchored;
+            IsAnchored = anchor.Exists,
+            UnanchoredEvents = anchor.NewerEvents,
+            Checkpoint = checkpoint,
+        };
+        console.WriteResult(_output.Value, document, () => VerificationLines.Of(report));
+        if (checkpoint is not null)
+        {
+            foreach (var note in CheckpointLines.Notes(checkpoint))
+                console.Note(note);
+            if (evidence is { IsForExport: false } && CheckpointLines.StaleWarning(checkpoint, now) is { } warning)
+                console.Warn(warning);
         }
+
+        if (report.IsIntact)
+            console.Note(VerificationLines.Proof(anchor));
+        console.Note(VerificationLines.Summary(report, anchor.Exists));
+        if (!report.IsIntact)
+            return ExitCode.Findings;
+        return anchor.Exists ? ExitCode.Success : ExitCode.NotAnchored;
     }
 
     private static async Task<IReadOnlyCollection<ChainHead>> ReadHeadsAsync(

@@ -3,9 +3,11 @@ using System.CommandLine;
 namespace GitOpsKafka.Cli.Commands;
 
 /// <summary><c>gitopskafka completion</c> prints a shell script that calls the program for completions.</summary>
-internal static class CompletionCommand
+internal sealed class CompletionCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "completion",
+        "Generate the completion script for a shell.",
         """
         # Load completions in bash. Add this line to ~/.bashrc
         source <(gitopskafka completion bash)
@@ -22,16 +24,13 @@ internal static class CompletionCommand
         """
     );
 
-    public static Command Create(CliServices services)
+    private readonly Argument<string> _shell = command
+        .AddArgument("SHELL", "The shell. One of: bash, zsh, fish.")
+        .AcceptOnlyFromAmong("bash", "zsh", "fish");
+
+    public Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand("completion", "Generate the completion script for a shell.", Help);
-        var shell = command.AddArgument("SHELL", "The shell. One of: bash, zsh, fish.");
-        shell.AcceptOnlyFromAmong("bash", "zsh", "fish");
-        command.SetAction(_ =>
-        {
-            services.Console.WriteData(CompletionScripts.For(shell.Value));
-            return ExitCode.Success;
-        });
-        return command;
+        services.Console.WriteData(CompletionScripts.For(_shell.Value));
+        return Task.FromResult(ExitCode.Success);
     }
 }

@@ -8,9 +8,11 @@ namespace GitOpsKafka.Cli.Commands;
 /// <c>gitopskafka generate</c> writes the CRDs, the admission policies and the API reference from the built-in kinds
 /// and rules.
 /// </summary>
-internal static class GenerateCommand
+internal sealed class GenerateCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "generate",
+        "Generate the CustomResourceDefinitions, the admission policies, the API reference and the JSON Schema.",
         """
         # Write manifests/crds, manifests/install/policies.yaml and docs/spec
         gitopskafka generate
@@ -28,34 +30,22 @@ internal static class GenerateCommand
         """
     );
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand(
-            "generate",
-            "Generate the CustomResourceDefinitions, the admission policies, the API reference and the JSON Schema.",
-            Help
-        );
-        var check = command.AddFlag("--check", "List the files that are outdated or missing, without writing them.");
-        var folder = command
-            .AddOption<string>("--output", "The directory that contains manifests and docs.", "DIR")
-            .WithDefault(".");
-        command.SetAction(
-            (_, cancellationToken) =>
-            {
-                var root = folder.Value;
-                return check.Value
-                    ? CheckAsync(services, root, cancellationToken)
-                    : WriteAsync(services, root, cancellationToken);
-            }
-        );
-        return command;
-    }
+    private readonly Option<bool> _check = command.AddFlag(
+        "--check",
+        "List the files that are outdated or missing, without writing them."
+    );
+    private readonly Option<string> _folder = command
+        .AddOption<string>("--output", "The directory that contains manifests and docs.", "DIR")
+        .WithDefault(".");
 
-    private static async Task<int> WriteAsync(CliServices services, string root, CancellationToken cancellationToken)
+    public Task<int> RunAsync(CancellationToken cancellationToken) =>
+        _check.Value ? CheckAsync(cancellationToken) : WriteAsync(cancellationToken);
+
+    private async Task<int> WriteAsync(CancellationToken cancellationToken)
     {
         foreach (var (path, text) in CrdFiles.All())
         {
-            var fullPath = services.FullPath(Path.Combine(root, path));
+            var fullPath = services.FullPath(Path.Combine(_folder.Value, path));
             Directory.CreateDirectory(Path.GetDirectoryName(fullPath)!);
             await File.WriteAllTextAsync(fullPath, text, cancellationToken);
             services.Console.Note($"wrote {path}");
@@ -64,12 +54,12 @@ internal static class GenerateCommand
         return ExitCode.Success;
     }
 
-    private static async Task<int> CheckAsync(CliServices services, string root, CancellationToken cancellationToken)
+    private async Task<int> CheckAsync(CancellationToken cancellationToken)
     {
         var outdated = 0;
         foreach (var (path, text) in CrdFiles.All())
         {
-            var fullPath = services.FullPath(Path.Combine(root, path));
+            var fullPath = services.FullPath(Path.Combine(_folder.Value, path));
             var exists = File.Exists(fullPath);
             if (exists && await File.ReadAllTextAsync(fullPath, cancellationToken) == text)
                 continue;

@@ -5,9 +5,11 @@ using GitOpsKafka.Cli.Observed;
 namespace GitOpsKafka.Cli.Commands;
 
 /// <summary><c>gitopskafka get</c> lists live resources and their state.</summary>
-internal static class GetCommand
+internal sealed class GetCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "get",
+        "Display resources and their state.",
         """
         # List all resources in all namespaces
         gitopskafka get -A
@@ -28,41 +30,46 @@ internal static class GetCommand
         """
     );
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand("get", "Display resources and their state.", Help);
-        var kind = command.AddOptionalArgument(
+    private readonly Argument<string?> _kind = command
+        .AddOptionalArgument(
             "KIND",
             "A comma-separated list of kinds, plural names or short names, such as topics or gkt. KIND/NAME "
                 + "selects one resource. Defaults to all kinds."
-        );
-        kind.CompletionSources.Add(_ => KindNames.All);
-        var names = command.AddArgumentList("NAME", "The names of the resources. Defaults to all resources.");
-        var namespaceOption = command.AddNamespace(
-            "The namespace of the resources. Defaults to the namespace of the current context."
-        );
-        var allNamespaces = command.AddAllNamespaces();
-        var selector = command.AddText("--selector", "A label selector, such as team=payments.", "SELECTOR", "-l");
-        var watch = command.AddFlag("--watch", "After listing the resources, watch for changes.", "-w");
-        var output = command.AddOutput("table", "wide", "json", "yaml", "name");
-        var kubernetes = new KubernetesOptions(command, services);
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                using var access = kubernetes.Connect();
-                var @namespace = allNamespaces.Value ? null : namespaceOption.Value ?? access.Namespace;
-                string[] words = kind.Value is { } first ? [first, .. names.Value ?? []] : [];
-                var request = GetRequest.Parse(words, @namespace, output.Value);
-                if (@namespace is null && !request.Names.IsEmpty)
-                    throw new CommandException(
-                        "a resource cannot be retrieved by name across all namespaces; use -n instead of -A"
-                    );
-                var handler = new GetHandler(services, access.Api, request with { Selector = selector.Value });
-                return watch.Value
-                    ? await handler.WatchAsync(cancellationToken)
-                    : await handler.ListAsync(cancellationToken);
-            }
-        );
-        return command;
+        )
+        .WithCompletions(() => KindNames.All);
+    private readonly Argument<string[]> _names = command.AddArgumentList(
+        "NAME",
+        "The names of the resources. Defaults to all resources."
+    );
+    private readonly Option<string?> _namespace = command.AddNamespace(
+        "The namespace of the resources. Defaults to the namespace of the current context."
+    );
+    private readonly Option<bool> _allNamespaces = command.AddAllNamespaces();
+    private readonly Option<string?> _selector = command.AddText(
+        "--selector",
+        "A label selector, such as team=payments.",
+        "SELECTOR",
+        "-l"
+    );
+    private readonly Option<bool> _watch = command.AddFlag(
+        "--watch",
+        "After listing the resources, watch for changes.",
+        "-w"
+    );
+    private readonly Option<string> _output = command.AddOutput("table", "wide", "json", "yaml", "name");
+    private readonly KubernetesOptions _kubernetes = new(command, services);
+
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
+    {
+        using var access = _kubernetes.Connect();
+        var @namespace = _allNamespaces.Value ? null : _namespace.Value ?? access.Namespace;
+        string[] words = _kind.Value is { } first ? [first, .. _names.Value ?? []] : [];
+        var request = GetRequest.Parse(words, @namespace, _output.Value);
+        if (@namespace is null && !request.Names.IsEmpty)
+            throw new CommandException(
+                "a resource cannot be retrieved by name across all namespaces; use -n instead of -A"
+            );
+        var handler = new GetHandler(services, access.Api, request with { Selector = _selector.Value });
+        return _watch.Value ? await handler.WatchAsync(cancellationToken) : await handler.ListAsync(cancellationToken);
     }
 }

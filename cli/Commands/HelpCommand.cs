@@ -5,9 +5,11 @@ using GitOpsKafka.Cli.Usage;
 namespace GitOpsKafka.Cli.Commands;
 
 /// <summary><c>gitopskafka help</c> prints the same page as the <c>--help</c> option of a command.</summary>
-internal static class HelpCommand
+internal sealed class HelpCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "help",
+        "Show the help of a command.",
         """
         # Show the help of a command
         gitopskafka help plan
@@ -21,9 +23,16 @@ internal static class HelpCommand
         """
     );
 
-    public static Command Create(CliServices services)
+    private readonly Argument<string[]> _words = AddWords(command);
+
+    public Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand("help", "Show the help of a command.", Help);
+        HelpPage.Write(Find(ProgramCommand.Of(command), _words.Value ?? []), services.Console.Output);
+        return Task.FromResult(ExitCode.Success);
+    }
+
+    private static Argument<string[]> AddWords(Command command)
+    {
         var words = command.AddArgumentList("COMMAND", "A command, optionally followed by a subcommand.");
         words.CompletionSources.Add(context =>
         {
@@ -32,15 +41,7 @@ internal static class HelpCommand
                 parent = CommandPath.FindSubcommand(parent, token.Value) ?? parent;
             return parent.Subcommands.Select(subcommand => subcommand.Name);
         });
-        command.SetAction(parsed =>
-        {
-            HelpPage.Write(
-                Find(parsed.RootCommandResult.Command, parsed.GetValue(words) ?? []),
-                services.Console.Output
-            );
-            return ExitCode.Success;
-        });
-        return command;
+        return words;
     }
 
     private static Command Find(Command command, string[] words)

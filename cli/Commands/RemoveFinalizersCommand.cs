@@ -5,7 +5,6 @@ using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Commands;
@@ -14,9 +13,11 @@ namespace GitOpsKafka.Cli.Commands;
 /// <c>gitopskafka remove-finalizers</c> removes the finalizer that only a worker would otherwise remove. The Helm chart
 /// runs it after an uninstall.
 /// </summary>
-internal static class RemoveFinalizersCommand
+internal sealed class RemoveFinalizersCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "remove-finalizers",
+        "Remove the finalizer of GitOpsKafka from all resources after an uninstall.",
         """
         # Let Kubernetes delete resources in all namespaces without a worker
         gitopskafka remove-finalizers -A
@@ -30,70 +31,46 @@ internal static class RemoveFinalizersCommand
         """
     );
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand(
-            "remove-finalizers",
-            "Remove the finalizer of GitOpsKafka from all resources after an uninstall.",
-            Help
-        );
-        var namespaceOption = command.AddNamespace(
-            "A comma-separated list of namespaces. Defaults to the namespace of the current context."
-        );
-        var allNamespaces = command.AddAllNamespaces();
-        var keepProtected = command.AddFlag(
-            "--keep-protected",
-            "Skip terminating resources that have deletion protection. Without the finalizer, they are deleted."
-        );
-        var kubernetes = new KubernetesOptions(command, services);
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                using var access = kubernetes.Connect();
-                var namespaces = allNamespaces.Value ? null : namespaceOption.Value ?? access.Namespace;
-                if (namespaces is not null && namespaces.Split(',').Any(string.IsNullOrWhiteSpace))
-                    throw new CommandException("--namespace contains an empty name; use -A for all namespaces");
-                var keepsProtected = keepProtected.Value;
-                await RemoveAsync(access.Api, namespaces, keepsProtected, services.Console, cancellationToken);
-                return 0;
-            }
-        );
-        return command;
-    }
+    private readonly Option<string?> _namespace = command.AddNamespace(
+        "A comma-separated list of namespaces. Defaults to the namespace of the current context."
+    );
+    private readonly Option<bool> _allNamespaces = command.AddAllNamespaces();
+    private readonly Option<bool> _keepProtected = command.AddFlag(
+        "--keep-protected",
+        "Skip terminating resources that have deletion protection. Without the finalizer, they are deleted."
+    );
+    private readonly KubernetesOptions _kubernetes = new(command, services);
 
     /// <summary>Removes the finalizer, and prints each resource that had it. Other finalizers are kept.</summary>
-    /// <param name="namespaces">A comma-separated list of namespaces; null for all namespaces.</param>
-    /// <param name="keepsProtected">Whether to skip a <see cref="ProtectedDeletion"/>.</param>
-    public static async Task RemoveAsync(
-        IKubernetesApi api,
-        string? namespaces,
-        bool keepsProtected,
-        CliConsole console,
-        CancellationToken cancellationToken
-    )
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
+        using var access = _kubernetes.Connect();
+        var namespaces = _allNamespaces.Value ? null : _namespace.Value ?? access.Namespace;
+        if (namespaces is not null && namespaces.Split(',').Any(string.IsNullOrWhiteSpace))
+            throw new CommandException("--namespace contains an empty name; use -A for all namespaces");
         var scopes = ResourceKinds
             .All.Where(kind => kind.Deletion.NeedsTeardown || kind.Deletion.HasOptionalTeardown)
             .SelectMany(kind => new WatchScope(kind.Type, namespaces).SplitByNamespace());
         var count = 0;
         foreach (var scope in scopes)
         {
-            var list = await api.ListAsync(scope.Type, scope.Namespace, null, cancellationToken);
+            var list = await access.Api.ListAsync(scope.Type, scope.Namespace, null, cancellationToken);
             foreach (var live in list.Items.Where(TeardownFinalizer.IsSetOn))
             {
                 count++;
-                if (keepsProtected && ProtectedDeletion.IsPending(live))
+                if (_keepProtected.Value && ProtectedDeletion.IsPending(live))
                 {
-                    ProtectedDeletion.Warn(console, live);
+                    ProtectedDeletion.Warn(services.Console, live);
                     continue;
                 }
 
-                await api.RemoveFinalizerAsync(live, MetadataKeys.TeardownFinalizer, cancellationToken);
-                console.Write(StyledLine.Plain($"{ResourceKinds.ResourceOf(live.Key)}: finalizer removed"));
+                await access.Api.RemoveFinalizerAsync(live, MetadataKeys.TeardownFinalizer, cancellationToken);
+                services.Console.Write(StyledLine.Plain($"{ResourceKinds.ResourceOf(live.Key)}: finalizer removed"));
             }
         }
 
         if (count == 0)
-            console.Note($"No resource has the finalizer {MetadataKeys.TeardownFinalizer}.");
+            services.Console.Note($"No resource has the finalizer {MetadataKeys.TeardownFinalizer}.");
+        return ExitCode.Success;
     }
 }

@@ -8,9 +8,11 @@ namespace GitOpsKafka.Cli.Commands;
 /// <summary>
 /// <c>gitopskafka rules</c> lists the rules that the webhook, the reconciler and <c>validate</c> check.
 /// </summary>
-internal static class RulesCommand
+internal sealed class RulesCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "rules",
+        "List the validation rules, or explain one rule.",
         """
         # List all rules
         gitopskafka rules
@@ -25,25 +27,22 @@ internal static class RulesCommand
         """
     );
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand("rules", "List the validation rules, or explain one rule.", Help);
-        var id = command.AddOptionalArgument("ID", "The id of a rule, such as KT-08.");
-        id.CompletionSources.Add(_ => RuleCatalog.All.Select(rule => rule.Id).Distinct(StringComparer.Ordinal));
-        var output = command.AddOutput("table", "json", "yaml");
-        command.SetAction(_ => Run(services.Console, id.Value, output.Value));
-        return command;
-    }
+    private readonly Argument<string?> _id = command
+        .AddOptionalArgument("ID", "The id of a rule, such as KT-08.")
+        .WithCompletions(() => RuleCatalog.All.Select(rule => rule.Id).Distinct(StringComparer.Ordinal));
+    private readonly Option<string> _output = command.AddOutput("table", "json", "yaml");
 
-    private static int Run(CliConsole console, string? id, string format)
+    public Task<int> RunAsync(CancellationToken cancellationToken) => Task.FromResult(Run(_id.Value));
+
+    private int Run(string? id)
     {
         var rules = RuleCatalog
             .All.Where(rule => id is null || rule.Id.Equals(id, StringComparison.OrdinalIgnoreCase))
             .ToList();
         if (rules.Count == 0)
-            return console.Fail($"rule {id} not found; run 'gitopskafka rules' to list the rules");
+            return services.Console.Fail($"rule {id} not found; run 'gitopskafka rules' to list the rules");
 
-        console.WriteResult(format, rules, () => id is null ? Table(rules) : rules.SelectMany(Explain));
+        services.Console.WriteResult(_output.Value, rules, () => id is null ? Table(rules) : rules.SelectMany(Explain));
         return ExitCode.Success;
     }
 

@@ -7,25 +7,23 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Cli.Commands;
 
 /// <summary><c>gitopskafka version</c> prints the version of the program and of its API.</summary>
-internal static class VersionCommand
+internal sealed class VersionCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "version",
+        "Print the client version and the supported API version.",
         "# Print the version and build details as JSON\ngitopskafka version -o json",
         "0  Success"
     );
 
-    public static Command Create(CliServices services)
+    private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
+
+    public Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand("version", "Print the client version and the supported API version.", Help);
-        var output = command.AddOutput("text", "json", "yaml");
-        command.SetAction(_ =>
-        {
-            services.Console.WriteResult(output.Value, Document(), () =>
-                [StyledLine.Plain($"gitopskafka {ProductVersion.Number} ({ResourceKinds.ApiVersion})")]
-            );
-            return ExitCode.Success;
-        });
-        return command;
+        services.Console.WriteResult(_output.Value, Document(), () =>
+            [StyledLine.Plain($"gitopskafka {ProductVersion.Number} ({ResourceKinds.ApiVersion})")]
+        );
+        return Task.FromResult(ExitCode.Success);
     }
 
     private static object Document() =>

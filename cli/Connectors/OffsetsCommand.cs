@@ -9,9 +9,11 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Cli.Connectors;
 
 /// <summary><c>gitopskafka offsets</c> prints the offsets that a connector has stored.</summary>
-internal static class OffsetsCommand
+internal sealed class OffsetsCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "offsets",
+        "Print the offsets of a connector.",
         """
         # Print the offsets in the format of spec.offsets.offsets
         gitopskafka offsets kafkaconnector/orders-in -n streaming
@@ -25,30 +27,24 @@ internal static class OffsetsCommand
         """
     );
 
-    public static Command Create(CliServices services)
+    private readonly Option<string> _output = command.AddOutput("yaml", "json");
+    private readonly ResourceArguments _resource = new(command, services);
+    private readonly ServerAddressOption _servers = new(command);
+    private readonly PortForwardOption _portForward = new(command);
+
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand("offsets", "Print the offsets of a connector.", Help);
-        var output = command.AddOutput("yaml", "json");
-        var resource = new ResourceArguments(command, services);
-        var servers = new ServerAddressOption(command);
-        var portForward = new PortForwardOption(command);
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                using var kubernetes = resource.Connect();
-                var connector = await GetAsync(kubernetes.Api, resource.Read(kubernetes)!, cancellationToken);
-                using var forwarder = services.Forwarder(() => kubernetes.Api, portForward.Read());
-                var routes = new ServerRoutes(servers.Read(connector.ConnectKey), forwarder);
-                var connects = services.Connects(kubernetes.Api, routes);
-                using var owner = connects as IDisposable;
-                var offsets = await connects
-                    .For(connector.ConnectKey)
-                    .DescribeOffsetsAsync(connector.ConnectorName, cancellationToken);
-                services.Console.WriteDocument(output.Value, new { offsets });
-                return ExitCode.Success;
-            }
-        );
-        return command;
+        using var kubernetes = _resource.Connect();
+        var connector = await GetAsync(kubernetes.Api, _resource.Read(kubernetes)!, cancellationToken);
+        using var forwarder = services.Forwarder(() => kubernetes.Api, _portForward.Read());
+        var routes = new ServerRoutes(_servers.Read(connector.ConnectKey), forwarder);
+        var connects = services.Connects(kubernetes.Api, routes);
+        using var owner = connects as IDisposable;
+        var offsets = await connects
+            .For(connector.ConnectKey)
+            .DescribeOffsetsAsync(connector.ConnectorName, cancellationToken);
+        services.Console.WriteDocument(_output.Value, new { offsets });
+        return ExitCode.Success;
     }
 
     private static async Task<KafkaConnector> GetAsync(

@@ -26,9 +26,7 @@ internal static class CreateCommand
 
     public static Command Create(CliServices services) =>
         new DocumentedCommand(
-            "create",
-            "Write or edit the manifest of a topic, a user or its access.",
-            new(Overview, ExitCodes)
+            new("create", "Write or edit the manifest of a topic, a user or its access.", Overview, ExitCodes)
         )
         {
             CreateTopic(services),
@@ -46,9 +44,7 @@ internal static class CreateCommand
             gitopskafka create topic shop.orders --retention 14d
             """;
         var command = new DocumentedCommand(
-            "topic",
-            "Write the manifest of a topic, or change the given values in it.",
-            new(Examples, ExitCodes)
+            new("topic", "Write the manifest of a topic, or change the given values in it.", Examples, ExitCodes)
         );
         var name = command.AddArgument("NAME", "The name of the topic in Kafka.");
         var partitions = command.AddOption<int?>("--partitions", "The number of partitions.", "N");
@@ -101,9 +97,7 @@ internal static class CreateCommand
             gitopskafka create user shop-web --authentication mtls --role producer --topic shop.orders
             """;
         var command = new DocumentedCommand(
-            "user",
-            "Write the manifest of a user, or add a role to it.",
-            new(Examples, ExitCodes)
+            new("user", "Write the manifest of a user, or add a role to it.", Examples, ExitCodes)
         );
         var name = command.AddArgument("NAME", "The name of the user in Kafka.");
         var authentication = command
@@ -146,9 +140,7 @@ internal static class CreateCommand
             gitopskafka create access shop-sums --role streams --group shop.sums --topic shop.in --output-topic shop.out
             """;
         var command = new DocumentedCommand(
-            "access",
-            "Add the ACLs of a role to the manifest of a user.",
-            new(Examples, ExitCodes)
+            new("access", "Add the ACLs of a role to the manifest of a user.", Examples, ExitCodes)
         );
         var name = command.AddArgument("USER", "The name of a user whose manifest exists.");
         var role = new RoleOptions(command);

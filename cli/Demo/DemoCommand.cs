@@ -1,14 +1,17 @@
 using System.CommandLine;
+using System.Net;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Standalone.Demo;
 using GitOpsKafka.Standalone.Demo.Remote;
+using GitOpsKafka.Standalone.Demo.Serving;
 
 namespace GitOpsKafka.Cli.Demo;
 
 /// <summary><c>gitopskafka demo</c> runs the whole product on a simulated platform or on a real cluster.</summary>
-internal static class DemoCommand
+internal sealed class DemoCommand(Command command, CliServices services) : ICommandAction
 {
     private const string NextSteps = """
 
@@ -20,7 +23,10 @@ internal static class DemoCommand
         To run Kafka on your own cluster, follow 'gitopskafka docs quick-start.md'.
         """;
 
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "demo",
+        "Run a demo on a simulated cluster, which needs no installation, or on a real one. "
+            + "The demo cleans up when it ends.",
         """
         # Run the demo on a simulated cluster
         gitopskafka demo
@@ -41,69 +47,88 @@ internal static class DemoCommand
         """
     );
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand(
-            "demo",
-            "Run a demo on a simulated cluster, which needs no installation, or on a real one. "
-                + "The demo cleans up when it ends.",
-            Help
-        );
-        var options = new DemoOptions(command, services);
-        command.SetAction((_, cancellationToken) => RunAsync(services, options, cancellationToken));
-        return command;
-    }
+    private readonly Option<bool> _serve = command.AddFlag(
+        "--serve",
+        "Run a simulated platform and its web console until Ctrl+C, instead of the steps. "
+            + "With --cluster, run the steps and then keep the brokers running."
+    );
+    private readonly Option<int?> _port = command.AddOption<int?>(
+        "--port",
+        "With --serve, the port of the console on 127.0.0.1. 0 selects a free port. "
+            + $"Defaults to {DemoConsole.DefaultPort} if it is free.",
+        "PORT"
+    );
+    private readonly Option<bool> _cluster = command.AddFlag(
+        "--cluster",
+        "Run real brokers on the cluster of the kubeconfig. The demo connects to them through forwarded ports."
+    );
+    private readonly Option<string> _namespace = command
+        .AddOption<string>(
+            "--namespace",
+            "With --cluster, the namespace to create. It is deleted when the demo ends.",
+            "NAMESPACE",
+            "-n"
+        )
+        .WithDefault("gitopskafka-demo");
+    private readonly Option<string?> _kubeconfig = command.AddText(
+        "--kubeconfig",
+        "With --cluster, the path to the kubeconfig file. Defaults to $KUBECONFIG, then ~/.kube/config.",
+        "FILE"
+    );
+    private readonly Option<string?> _context = command.AddText(
+        "--context",
+        "With --cluster, the name of the kubeconfig context to use.",
+        "NAME"
+    );
+    private readonly TrialOptions _trial = new(command, services);
 
-    private static async Task<int> RunAsync(
-        CliServices services,
-        DemoOptions options,
-        CancellationToken cancellationToken
-    )
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var port = options.ReadPort();
-        var isServed = options.Serve.Value && !options.Cluster.Value;
-        var repository = options.Trial.Read(isServed);
+        var port = ReadPort();
+        var isServed = _serve.Value && !_cluster.Value;
+        var repository = _trial.Read(isServed);
         if (isServed)
             return await new ServeHandler(services).RunAsync(repository, port, cancellationToken);
-        if (!options.Cluster.Value)
+        if (!_cluster.Value)
         {
             await using var embedded = new EmbeddedPlatform(services.Time);
-            return await RunScenarioAsync(
-                embedded,
-                services with
-                {
-                    Kubernetes = _ => new KubernetesAccess(embedded.Simulated, () => embedded.Manifests.Namespace),
-                },
-                serve: null,
-                cancellationToken
-            );
+            var access = new KubernetesAccess(embedded.Simulated, () => embedded.Manifests.Namespace);
+            return await RunScenarioAsync(embedded, () => access, cancellationToken);
         }
 
-        var target = options.ReadTarget();
+        var target = new KubernetesTarget(
+            _kubeconfig.Value is { } file ? services.FullPath(file) : null,
+            _context.Value
+        );
         using var kubernetes = services.Kubernetes(target);
         DemoClient.RequireRealCluster(kubernetes.Api, "runs no real brokers");
         await using var cluster = new ClusterPlatform(
             target.Kubeconfig,
             target.Context,
-            options.Namespace.Value,
+            _namespace.Value,
             kubernetes.Api,
             services.Time
         );
-        return await RunScenarioAsync(
-            cluster,
-            services with
-            {
-                Kubernetes = _ => services.Kubernetes(target),
-            },
-            options.Serve.Value ? () => ServeAsync(cluster, services, cancellationToken) : null,
-            cancellationToken
-        );
+        return await RunScenarioAsync(cluster, () => services.Kubernetes(target), cancellationToken);
     }
 
-    private static async Task<int> RunScenarioAsync(
+    /// <returns>Null if the user did not choose a port.</returns>
+    /// <exception cref="CommandException">The port is invalid, or the demo has no console.</exception>
+    private int? ReadPort()
+    {
+        if (_port.Value is not { } port)
+            return null;
+        if (!_serve.Value || _cluster.Value)
+            throw new CommandException("--port requires --serve, and cannot be used with --cluster");
+        if (port is < 0 or > IPEndPoint.MaxPort)
+            throw new CommandException($"--port {port}: expected a number from 0 to {IPEndPoint.MaxPort}");
+        return port;
+    }
+
+    /// <param name="connect">Returns the Kubernetes client with which the demo runs <c>plan</c>.</param>
+    private async Task<int> RunScenarioAsync(
         DemoPlatform platform,
-        CliServices services,
-        Func<Task>? serve,
+        Func<KubernetesAccess> connect,
         CancellationToken cancellationToken
     )
     {
@@ -116,16 +141,16 @@ internal static class DemoCommand
             timeline.Write(platform.Introduction);
             await platform.StartAsync(timeline, cancellationToken);
             following = timeline.FollowAsync(platform.AuditLog, stopFollowing.Token);
-            var plan = new DemoPlan(services, platform.Git.Folder, timeline);
+            var plan = new DemoPlan(services with { Kubernetes = _ => connect() }, platform.Git.Folder, timeline);
             await new DemoScenario(platform, timeline, plan.ShowAsync, cancellationToken).RunAsync();
             console.Write(StyledLine.Empty);
             console.Write(
                 StyledLine.Of(($"All steps succeeded in {timeline.Elapsed.TotalSeconds:0.0}s.", Tone.Success))
             );
-            if (serve is null)
-                timeline.Write(NextSteps);
+            if (_serve.Value)
+                await ServeAsync(platform, cancellationToken);
             else
-                await serve();
+                timeline.Write(NextSteps);
             return ExitCode.Success;
         }
         catch (DemoFailedException failure)
@@ -140,11 +165,7 @@ internal static class DemoCommand
         }
     }
 
-    private static async Task ServeAsync(
-        ClusterPlatform platform,
-        CliServices services,
-        CancellationToken cancellationToken
-    )
+    private async Task ServeAsync(DemoPlatform platform, CancellationToken cancellationToken)
     {
         using var registration = new LocalEventTopics(services).Register(platform.BusOptions);
         services.Console.WriteLines(

@@ -5,9 +5,11 @@ using GitOpsKafka.Platform.CrdSchemas;
 namespace GitOpsKafka.Cli.Docs;
 
 /// <summary><c>gitopskafka docs</c> prints the pages that messages refer to, for users without a checkout.</summary>
-internal static class DocsCommand
+internal sealed class DocsCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "docs",
+        "Print a page or a section of the manual.",
         """
         # Print the table of contents
         gitopskafka docs
@@ -25,19 +27,13 @@ internal static class DocsCommand
         """
     );
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand("docs", "Print a page or a section of the manual.", Help);
-        var page = command.AddOptionalArgument(
-            "PAGE",
-            "The path or name of a page. To print one section, append # and its anchor."
-        );
-        page.CompletionSources.Add(_ => EmbeddedManual.Pages.AsEnumerable());
-        command.SetAction(_ => Run(services, page.Value ?? "README.md"));
-        return command;
-    }
+    private readonly Argument<string?> _page = command
+        .AddOptionalArgument("PAGE", "The path or name of a page. To print one section, append # and its anchor.")
+        .WithCompletions(() => EmbeddedManual.Pages);
 
-    private static int Run(CliServices services, string link)
+    public Task<int> RunAsync(CancellationToken cancellationToken) => Task.FromResult(Run(_page.Value ?? "README.md"));
+
+    private int Run(string link)
     {
         // A path that is copied from a message may include the period that ends the sentence.
         var parts = link.TrimEnd('.').Split('#', 2);

@@ -6,9 +6,11 @@ using GitOpsKafka.Platform.CrdSchemas;
 namespace GitOpsKafka.Cli.Docs;
 
 /// <summary><c>gitopskafka reasons</c> explains the reasons of conditions and events.</summary>
-internal static class ReasonsCommand
+internal sealed class ReasonsCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "reasons",
+        "List the status and event reasons, or explain one reason.",
         """
         # List all reasons
         gitopskafka reasons
@@ -23,24 +25,17 @@ internal static class ReasonsCommand
         """
     );
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand(
-            "reasons",
-            "List the status and event reasons, or explain one reason.",
-            Help
-        );
-        var name = command.AddOptionalArgument("NAME", "The reason of a condition or an event, such as NameTaken.");
-        name.CompletionSources.Add(_ => Names());
-        var output = command.AddOutput("table", "json", "yaml");
-        command.SetAction(_ => Run(services, name.Value, output.Value));
-        return command;
-    }
+    private readonly Argument<string?> _name = command
+        .AddOptionalArgument("NAME", "The reason of a condition or an event, such as NameTaken.")
+        .WithCompletions(Names);
+    private readonly Option<string> _output = command.AddOutput("table", "json", "yaml");
+
+    public Task<int> RunAsync(CancellationToken cancellationToken) => Task.FromResult(Run(_name.Value, _output.Value));
 
     private static IEnumerable<string> Names() =>
         ReasonCatalog.Load().Select(reason => reason.Name).Distinct(StringComparer.Ordinal);
 
-    private static int Run(CliServices services, string? name, string format)
+    private int Run(string? name, string format)
     {
         var console = services.Console;
         var reasons = ReasonCatalog

@@ -6,9 +6,11 @@ using GitOpsKafka.Import.Writing;
 namespace GitOpsKafka.Cli.Import;
 
 /// <summary><c>gitopskafka import</c> writes manifests for something that already exists.</summary>
-internal sealed class ImportCommand(Command command, CliServices services)
+internal sealed class ImportCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "import",
+        "Write manifests for an existing Kafka cluster. The command changes nothing in the cluster.",
         """
         # Import a cluster with the client properties that Kafka's tools use
         gitopskafka import kafka --bootstrap-servers kafka.example.com:9093 --command-config client.properties
@@ -42,31 +44,13 @@ internal sealed class ImportCommand(Command command, CliServices services)
         "Print what would change, and change nothing."
     );
     private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
-    private readonly Dictionary<Option, IImportSource> _owners = [];
+    private readonly Dictionary<Option, IImportSource> _owners = AddSources(
+        command,
+        () => new KafkaSource(command, services),
+        () => new StrimziSource(command, services)
+    );
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand(
-            "import",
-            "Write manifests for an existing Kafka cluster. The command changes nothing in the cluster.",
-            Help
-        );
-        var import = new ImportCommand(command, services);
-        import.AddSource(() => new KafkaSource(command, services));
-        import.AddSource(() => new StrimziSource(command, services));
-        command.SetAction(import.RunAsync);
-        return command;
-    }
-
-    private void AddSource(Func<IImportSource> create)
-    {
-        var count = command.Options.Count;
-        var source = create();
-        foreach (var option in command.Options.Skip(count))
-            _owners[option] = source;
-    }
-
-    private async Task<int> RunAsync(ParseResult _, CancellationToken cancellationToken)
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
         var source = SelectSource();
         var directory = _directory.Value;
@@ -94,6 +78,21 @@ internal sealed class ImportCommand(Command command, CliServices services)
 
         services.Console.WriteResult(_output.Value, report, () => ImportLines.Of(report, directory));
         return report.Complete ? ExitCode.Success : ExitCode.Findings;
+    }
+
+    /// <summary>Returns the source that has added each option.</summary>
+    private static Dictionary<Option, IImportSource> AddSources(Command command, params Func<IImportSource>[] sources)
+    {
+        var owners = new Dictionary<Option, IImportSource>();
+        foreach (var create in sources)
+        {
+            var count = command.Options.Count;
+            var source = create();
+            foreach (var option in command.Options.Skip(count))
+                owners[option] = source;
+        }
+
+        return owners;
     }
 
     private IImportSource SelectSource()

@@ -8,9 +8,11 @@ using GitOpsKafka.Import;
 namespace GitOpsKafka.Cli.Init;
 
 /// <summary><c>gitopskafka init</c> writes a starter repository.</summary>
-internal static partial class InitCommand
+internal sealed partial class InitCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "init",
+        "Write a starter repository with a cluster, a topic, a user and a CI workflow. Existing files are kept.",
         """
         # Write a starter repository with a GitHub Actions workflow to the current directory
         gitopskafka init
@@ -24,45 +26,35 @@ internal static partial class InitCommand
         """
     );
 
-    public static Command Create(CliServices services)
+    private readonly Argument<string> _directory = command
+        .AddArgument("DIRECTORY", "The root directory of the repository. It is created if it does not exist.")
+        .WithDefault(".");
+    private readonly Option<string> _ci = command.AddChoice(
+        "--ci",
+        "The CI system that runs validate and plan.",
+        [.. StarterRepository.CiSystems]
+    );
+    private readonly Option<string?> _namespace = command.AddNamespace(
+        "The namespace of the resources. Defaults to streaming."
+    );
+    private readonly Option<string?> _source = command.AddText(
+        "--source",
+        "The name of the source. The CI workflow passes it to plan. Defaults to platform.",
+        "NAME"
+    );
+    private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
+
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand(
-            "init",
-            "Write a starter repository with a cluster, a topic, a user and a CI workflow. Existing files are kept.",
-            Help
+        var files = StarterRepository.Create(
+            CheckNamespace(_namespace.Value ?? "streaming"),
+            CheckSource(_source.Value ?? "platform"),
+            _ci.Value
         );
-        var directory = command.AddArgument(
-            "DIRECTORY",
-            "The root directory of the repository. It is created if it does not exist."
-        );
-        directory.DefaultValueFactory = _ => ".";
-        var ci = command.AddChoice(
-            "--ci",
-            "The CI system that runs validate and plan.",
-            [.. StarterRepository.CiSystems]
-        );
-        var namespaceOption = command.AddNamespace("The namespace of the resources. Defaults to streaming.");
-        var source = command.AddText(
-            "--source",
-            "The name of the source. The CI workflow passes it to plan. Defaults to platform.",
-            "NAME"
-        );
-        var output = command.AddOutput("text", "json", "yaml");
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                var files = StarterRepository.Create(
-                    CheckNamespace(namespaceOption.Value ?? "streaming"),
-                    CheckSource(source.Value ?? "platform"),
-                    ci.Value
-                );
-                var root = directory.Value;
-                var result = await WriteAsync(services.FullPath(root), files, cancellationToken);
-                Print(services.Console, output.Value, result);
-                return ExitCode.Success;
-            }
-        );
-        return command;
+        var root = _directory.Value;
+        var result = await WriteAsync(services.FullPath(root), files, cancellationToken);
+        Print(services.Console, _output.Value, result);
+        return ExitCode.Success;
     }
 
     private static string CheckNamespace(string value) =>

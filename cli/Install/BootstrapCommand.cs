@@ -5,9 +5,12 @@ using GitOpsKafka.Standalone.Demo.Remote;
 namespace GitOpsKafka.Cli.Install;
 
 /// <summary><c>gitopskafka bootstrap</c> installs GitOpsKafka and makes it track a repository.</summary>
-internal static class BootstrapCommand
+internal sealed class BootstrapCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "bootstrap",
+        "Install or upgrade GitOpsKafka, and wait until it has applied a repository. "
+            + "Omitted flags keep their installed values.",
         """
         # Install GitOpsKafka, and apply the directory kafka of a private repository
         gitopskafka bootstrap --image registry.example.com/gitopskafka \
@@ -21,51 +24,33 @@ internal static class BootstrapCommand
         InstallCommand.ExitCodes
     );
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand(
-            "bootstrap",
-            "Install or upgrade GitOpsKafka, and wait until it has applied a repository. "
-                + "Omitted flags keep their installed values.",
-            Help
-        );
-        var sourceOptions = new SourceOptions(command, services);
-        var installOptions = new InstallOptions(command, services);
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                var request = installOptions.Read();
-                var sourceRequest = sourceOptions.Read(request.Namespace);
-                var timeout = installOptions.Target.ReadTimeout();
-                using var access = installOptions.Target.Connect();
-                DemoClient.RequireRealCluster(
-                    access.Api,
-                    "tracks only the repository that you pass to 'gitopskafka demo --serve --repository'"
-                );
-                var installer = new Installer(access.Api, services.Console, services.Time, request, timeout);
-                if (
-                    !await InstallCommand.CheckPrerequisitesAsync(
-                        services,
-                        access,
-                        installer.Installation,
-                        cancellationToken
-                    )
-                )
-                    return ExitCode.Findings;
+    private readonly SourceOptions _source = new(command, services);
+    private readonly InstallOptions _install = new(command, services);
 
-                var source = await SourceInstaller.PrepareAsync(installer, sourceRequest, cancellationToken);
-                var config = await installer.InstallAsync(cancellationToken);
-                // A wrong URL or token is reported before the longer wait for the brokers.
-                await source.ApplyAsync(cancellationToken);
-                await installer.WaitForEventClusterAsync(config, cancellationToken);
-                // With an external Kafka, the reconciler may be configured to ignore resources outside Git.
-                if (!config.HasExternalKafka)
-                    await source.WaitForAdoptionAsync(cancellationToken);
-                await source.WaitForFirstCommitAsync(cancellationToken);
-                installer.PrintSummary();
-                return ExitCode.Success;
-            }
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
+    {
+        var request = _install.Read();
+        var sourceRequest = _source.Read(request.Namespace);
+        var timeout = _install.Target.ReadTimeout();
+        using var access = _install.Target.Connect();
+        DemoClient.RequireRealCluster(
+            access.Api,
+            "tracks only the repository that you pass to 'gitopskafka demo --serve --repository'"
         );
-        return command;
+        var installer = new Installer(access.Api, services.Console, services.Time, request, timeout);
+        if (!await InstallCommand.CheckPrerequisitesAsync(services, access, installer.Installation, cancellationToken))
+            return ExitCode.Findings;
+
+        var source = await SourceInstaller.PrepareAsync(installer, sourceRequest, cancellationToken);
+        var config = await installer.InstallAsync(cancellationToken);
+        // A wrong URL or token is reported before the longer wait for the brokers.
+        await source.ApplyAsync(cancellationToken);
+        await installer.WaitForEventClusterAsync(config, cancellationToken);
+        // With an external Kafka, the reconciler may be configured to ignore resources outside Git.
+        if (!config.HasExternalKafka)
+            await source.WaitForAdoptionAsync(cancellationToken);
+        await source.WaitForFirstCommitAsync(cancellationToken);
+        installer.PrintSummary();
+        return ExitCode.Success;
     }
 }

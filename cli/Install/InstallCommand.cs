@@ -11,7 +11,7 @@ using GitOpsKafka.Standalone.Demo.Remote;
 namespace GitOpsKafka.Cli.Install;
 
 /// <summary><c>gitopskafka install</c> installs or upgrades GitOpsKafka without a repository.</summary>
-internal static class InstallCommand
+internal sealed class InstallCommand(Command command, CliServices services) : ICommandAction
 {
     public const string ExitCodes = """
         0  Success
@@ -19,7 +19,9 @@ internal static class InstallCommand
         2  Invalid usage, a failed request to the cluster, or a timeout
         """;
 
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "install",
+        "Install or upgrade GitOpsKafka without adding a repository. Omitted flags keep their installed values.",
         """
         # Install GitOpsKafka with its own Kafka cluster for the event topic
         gitopskafka install --image registry.example.com/gitopskafka
@@ -33,39 +35,32 @@ internal static class InstallCommand
         ExitCodes
     );
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand(
-            "install",
-            "Install or upgrade GitOpsKafka without adding a repository. Omitted flags keep their installed values.",
-            Help
-        );
-        var export = command.AddFlag("--export", "Print the manifests without connecting to a cluster.");
-        var options = new InstallOptions(command, services);
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                var request = options.Read();
-                var timeout = options.Target.ReadTimeout();
-                if (export.Value)
-                    return Export(request, services);
+    private readonly Option<bool> _export = command.AddFlag(
+        "--export",
+        "Print the manifests without connecting to a cluster."
+    );
+    private readonly InstallOptions _options = new(command, services);
 
-                using var access = options.Target.Connect();
-                if (DemoClient.Find(access.Api) is not null)
-                    return await new DemoInstallation(access, services.Console).InstallAsync(cancellationToken);
-                var installer = new Installer(access.Api, services.Console, services.Time, request, timeout);
-                if (!await CheckPrerequisitesAsync(services, access, installer.Installation, cancellationToken))
-                    return ExitCode.Findings;
-                var config = await installer.InstallAsync(cancellationToken);
-                await installer.WaitForEventClusterAsync(config, cancellationToken);
-                installer.PrintSummary();
-                return ExitCode.Success;
-            }
-        );
-        return command;
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
+    {
+        var request = _options.Read();
+        var timeout = _options.Target.ReadTimeout();
+        if (_export.Value)
+            return Export(request);
+
+        using var access = _options.Target.Connect();
+        if (DemoClient.Find(access.Api) is not null)
+            return await new DemoInstallation(access, services.Console).InstallAsync(cancellationToken);
+        var installer = new Installer(access.Api, services.Console, services.Time, request, timeout);
+        if (!await CheckPrerequisitesAsync(services, access, installer.Installation, cancellationToken))
+            return ExitCode.Findings;
+        var config = await installer.InstallAsync(cancellationToken);
+        await installer.WaitForEventClusterAsync(config, cancellationToken);
+        installer.PrintSummary();
+        return ExitCode.Success;
     }
 
-    private static int Export(InstallRequest request, CliServices services)
+    private int Export(InstallRequest request)
     {
         if (request.EventTopicSecret is not null)
             throw new CommandException(

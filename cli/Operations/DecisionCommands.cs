@@ -12,7 +12,9 @@ internal static class DecisionCommands
 {
     private const int MinShaLength = 7;
 
-    private static readonly HelpSections ApproveHelp = new(
+    private static readonly CommandHelp ApproveHelp = new(
+        "approve",
+        "Approve a waiting operation.",
         """
         # Approve the deletion of a topic that a commit has removed
         gitopskafka operations approve kafkatopic/orders.v1 -n streaming
@@ -30,7 +32,9 @@ internal static class DecisionCommands
         """
     );
 
-    private static readonly HelpSections CancelHelp = new(
+    private static readonly CommandHelp CancelHelp = new(
+        "cancel",
+        "Cancel a waiting or running operation.",
         """
         # Cancel an operation, and print the commit to revert
         gitopskafka operations cancel group-reset-4f2a91c07be3d5a86c10 -n streaming
@@ -44,7 +48,7 @@ internal static class DecisionCommands
 
     public static Command CreateApprove(CliServices services)
     {
-        var command = new DocumentedCommand("approve", "Approve a waiting operation.", ApproveHelp);
+        var command = new DocumentedCommand(ApproveHelp);
         var name = command.AddOptionalArgument(
             "NAME",
             "The operation, as NAME or NAMESPACE/NAME, or its resource, as KIND/NAME."
@@ -89,7 +93,7 @@ internal static class DecisionCommands
 
     public static Command CreateCancel(CliServices services)
     {
-        var command = new DocumentedCommand("cancel", "Cancel a waiting or running operation.", CancelHelp);
+        var command = new DocumentedCommand(CancelHelp);
         var name = command.AddArgument("NAME", "The operation, as NAME or NAMESPACE/NAME.");
         return Configure(command, services, (scope, cancellationToken) =>
             HandlerOf(name.Value, scope, services).CancelAsync(cancellationToken)

@@ -12,11 +12,13 @@ using GitOpsKafka.Queries.Operations;
 namespace GitOpsKafka.Cli.Operations;
 
 /// <summary><c>gitopskafka operations</c> lists the records of operations.</summary>
-internal static class OperationsCommand
+internal sealed class OperationsCommand(Command command, CliServices services) : ICommandAction
 {
     private const int MaxFinished = 10;
 
-    private static readonly HelpSections Help = new(
+    private static readonly CommandHelp Help = new(
+        "operations",
+        "List running, waiting and finished operations.",
         """
         # List what is running and waiting in all namespaces, and the 10 newest results
         gitopskafka operations -A
@@ -30,49 +32,45 @@ internal static class OperationsCommand
         """
     );
 
+    private readonly Option<string?> _namespace = command.AddNamespace(
+        "The namespace of the resources or of their cluster. Defaults to the namespace of the current context."
+    );
+    private readonly Option<bool> _allNamespaces = command.AddAllNamespaces();
+    private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
+    private readonly KubernetesOptions _kubernetes = new(command, services);
+
     public static Command Create(CliServices services)
     {
-        var command = new DocumentedCommand("operations", "List running, waiting and finished operations.", Help)
-        {
-            DecisionCommands.CreateApprove(services),
-            DecisionCommands.CreateCancel(services),
-        };
-        var namespaceOption = command.AddNamespace(
-            "The namespace of the resources or of their cluster. Defaults to the namespace of the current context."
-        );
-        var allNamespaces = command.AddAllNamespaces();
-        var output = command.AddOutput("text", "json", "yaml");
-        var kubernetes = new KubernetesOptions(command, services);
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                using var access = kubernetes.Connect();
-                var @namespace = allNamespaces.Value
-                    ? null
-                    : ResourceArguments.CheckNamespace(namespaceOption.Value) ?? access.Namespace;
-                var records = await ReadAsync(services.Console, access.Api, @namespace, cancellationToken);
-                var items = OperationItem.Of(records).Where(item => item.BelongsTo(@namespace)).ToList();
-                if (
-                    items.Count == 0
-                    && @namespace is not null
-                    && await new NamespaceCheck(access.Api).IsMissingAsync(@namespace, cancellationToken)
-                )
-                    throw new CommandException($"namespace {@namespace} does not exist; check -n, or use -A");
+        var operations = Help.Bind(command => new OperationsCommand(command, services));
+        operations.Add(DecisionCommands.CreateApprove(services));
+        operations.Add(DecisionCommands.CreateCancel(services));
+        return operations;
+    }
 
-                var format = output.Value;
-                if (format == "text")
-                    PrintText(services, items, @namespace);
-                else
-                    services.Console.WriteDocument(format, new { Operations = items });
-                return ExitCode.Success;
-            }
-        );
-        return command;
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
+    {
+        using var access = _kubernetes.Connect();
+        var @namespace = _allNamespaces.Value
+            ? null
+            : ResourceArguments.CheckNamespace(_namespace.Value) ?? access.Namespace;
+        var records = await ReadAsync(access.Api, @namespace, cancellationToken);
+        var items = OperationItem.Of(records).Where(item => item.BelongsTo(@namespace)).ToList();
+        if (
+            items.Count == 0
+            && @namespace is not null
+            && await new NamespaceCheck(access.Api).IsMissingAsync(@namespace, cancellationToken)
+        )
+            throw new CommandException($"namespace {@namespace} does not exist; check -n, or use -A");
+
+        if (_output.Value == "text")
+            PrintText(items, @namespace);
+        else
+            services.Console.WriteDocument(_output.Value, new { Operations = items });
+        return ExitCode.Success;
     }
 
     /// <summary>Reads all namespaces if possible, because a record is in the namespace of its cluster.</summary>
-    private static async Task<List<KafkaOperation>> ReadAsync(
-        CliConsole console,
+    private async Task<List<KafkaOperation>> ReadAsync(
         IKubernetesApi api,
         string? @namespace,
         CancellationToken cancellationToken
@@ -86,7 +84,7 @@ internal static class OperationsCommand
         catch (KubernetesApiException denied) when (@namespace is not null && denied.Status == HttpStatusCode.Forbidden)
         {
             list = await api.ListAsync(ResourceType.KafkaOperations, @namespace, null, cancellationToken);
-            console.Warn(
+            services.Console.Warn(
                 $"you may not read all namespaces, so operations on clusters outside {@namespace} are not listed; "
                     + "run 'gitopskafka status' for those"
             );
@@ -98,13 +96,13 @@ internal static class OperationsCommand
             if (KafkaOperation.Read(live) is { } operation)
                 records.Add(operation);
             else
-                console.Warn($"{live.Key} is not a valid record; inspect it with kubectl");
+                services.Console.Warn($"{live.Key} is not a valid record; inspect it with kubectl");
         }
 
         return records;
     }
 
-    private static void PrintText(CliServices services, List<OperationItem> items, string? @namespace)
+    private void PrintText(List<OperationItem> items, string? @namespace)
     {
         var now = services.Time.GetUtcNow();
         var omitted = Math.Max(0, items.Count(item => item.Finished) - MaxFinished);

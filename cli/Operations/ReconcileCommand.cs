@@ -4,9 +4,11 @@ using GitOpsKafka.Queries.Sources;
 namespace GitOpsKafka.Cli.Operations;
 
 /// <summary><c>gitopskafka reconcile</c> makes the reconciler fetch a source and plan it immediately.</summary>
-internal static class ReconcileCommand
+internal sealed class ReconcileCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "reconcile",
+        "Fetch a source immediately, request its changes, and wait for the result.",
         """
         # Fetch the repository of the installation now
         gitopskafka reconcile
@@ -24,39 +26,34 @@ internal static class ReconcileCommand
         """
     );
 
-    public static Command Create(CliServices services)
+    private readonly Option<bool> _wait = command.AddFlag(
+        "--wait",
+        "Also wait until the servers match the commit or a change is stuck."
+    );
+    private readonly Option<string> _timeout = command
+        .AddOption<string>("--timeout", "The maximum time to wait.", "DURATION")
+        .WithDefault("5m");
+    private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
+    private readonly ResourceArguments _resource = new(
+        command,
+        services,
+        "For a resource that is not a source, its source is reconciled. Defaults to the repository "
+            + "of the installation.",
+        $", or to {ResourceLocator.InstallationNamespace} without RESOURCE"
+    );
+
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand(
-            "reconcile",
-            "Fetch a source immediately, request its changes, and wait for the result.",
-            Help
+        var limit = CommonOptions.ParseTimeout(_timeout.Value);
+        using var access = _resource.Connect();
+        var source = await new SourceSelector(services.Console, access.Api).SelectAsync(
+            _resource.Read(access),
+            _resource.ReadNamespace() ?? ResourceLocator.InstallationNamespace,
+            cancellationToken
         );
-        var wait = command.AddFlag("--wait", "Also wait until the servers match the commit or a change is stuck.");
-        var timeout = command.AddOption<string>("--timeout", "The maximum time to wait.", "DURATION").WithDefault("5m");
-        var output = command.AddOutput("text", "json", "yaml");
-        var resource = new ResourceArguments(
-            command,
-            services,
-            "For a resource that is not a source, its source is reconciled. Defaults to the repository "
-                + "of the installation.",
-            $", or to {ResourceLocator.InstallationNamespace} without RESOURCE"
-        );
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                var limit = CommonOptions.ParseTimeout(timeout.Value);
-                using var access = resource.Connect();
-                var source = await new SourceSelector(services.Console, access.Api).SelectAsync(
-                    resource.Read(access),
-                    resource.ReadNamespace() ?? ResourceLocator.InstallationNamespace,
-                    cancellationToken
-                );
-                if (source is null)
-                    return ExitCode.Findings;
-                var handler = new ReconcileHandler(services, access.Api, output.Value);
-                return await handler.RunAsync(source, wait.Value, limit, cancellationToken);
-            }
-        );
-        return command;
+        if (source is null)
+            return ExitCode.Findings;
+        var handler = new ReconcileHandler(services, access.Api, _output.Value);
+        return await handler.RunAsync(source, _wait.Value, limit, cancellationToken);
     }
 }

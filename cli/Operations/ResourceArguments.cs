@@ -76,8 +76,7 @@ internal sealed class ResourceArguments(
         var resource = command.AddOptionalArgument("RESOURCE", description);
         if (whenOmitted is null)
             resource.Arity = ArgumentArity.ExactlyOne;
-        resource.CompletionSources.Add(_ => KindNames.All);
-        return resource;
+        return resource.WithCompletions(() => KindNames.All);
     }
 
     private static ResourceKey? KeyOf(string kind, string @namespace, string name) =>

@@ -6,9 +6,11 @@ using GitOpsKafka.Queries.Diagnosis;
 namespace GitOpsKafka.Cli.Operations;
 
 /// <summary><c>gitopskafka status</c> explains what is blocked or failing, since when, and what to do.</summary>
-internal static class StatusCommand
+internal sealed class StatusCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "status",
+        "Explain what is blocked or failing, since when, and what to do.",
         """
         # Explain the state of a topic, including causes in its cluster and its source
         gitopskafka status kafkatopic/orders -n streaming
@@ -23,54 +25,44 @@ internal static class StatusCommand
         """
     );
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand(
-            "status",
-            "Explain what is blocked or failing, since when, and what to do.",
-            Help
-        );
-        var allNamespaces = command.AddAllNamespaces();
-        var output = command.AddOutput("text", "json", "yaml");
-        var resource = new ResourceArguments(command, services, "Defaults to all resources in the namespace.");
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                using var access = resource.Connect();
-                var diagnoser = new ResourceDiagnoser(access.Api, services.Time);
-                var format = output.Value;
-                var isAll = allNamespaces.Value;
-                if (resource.Read(access) is not { } key)
-                {
-                    var @namespace = isAll ? null : resource.ReadNamespace() ?? access.Namespace;
-                    var findings = await diagnoser.DiagnoseAllAsync(@namespace, cancellationToken);
-                    // If Git declares resources in the namespace, its name is not misspelled.
-                    if (
-                        @namespace is not null
-                        && !findings.Exists(finding =>
-                            finding.Level == StatusLevel.Error && finding.Resource.Namespace == @namespace
-                        )
-                        && await new NamespaceCheck(access.Api).IsMissingAsync(@namespace, cancellationToken)
-                    )
-                        throw new CommandException($"namespace {@namespace} does not exist; check -n, or use -A");
-                    return PrintAll(services, format, @namespace, findings);
-                }
+    private readonly Option<bool> _allNamespaces = command.AddAllNamespaces();
+    private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
+    private readonly ResourceArguments _resource = new(
+        command,
+        services,
+        "Defaults to all resources in the namespace."
+    );
 
-                if (isAll)
-                    throw new CommandException(
-                        "a resource cannot be selected across all namespaces; use -n instead of -A"
-                    );
-                var diagnosis = await diagnoser.DiagnoseAsync(key, cancellationToken);
-                services.Console.WriteResult(format, diagnosis, () =>
-                    StatusLines.Of(diagnosis, services.Time.GetUtcNow())
-                );
-                return ExitCodeOf(diagnosis.Findings);
-            }
-        );
-        return command;
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
+    {
+        using var access = _resource.Connect();
+        var diagnoser = new ResourceDiagnoser(access.Api, services.Time);
+        var format = _output.Value;
+        var isAll = _allNamespaces.Value;
+        if (_resource.Read(access) is not { } key)
+        {
+            var @namespace = isAll ? null : _resource.ReadNamespace() ?? access.Namespace;
+            var findings = await diagnoser.DiagnoseAllAsync(@namespace, cancellationToken);
+            // If Git declares resources in the namespace, its name is not misspelled.
+            if (
+                @namespace is not null
+                && !findings.Exists(finding =>
+                    finding.Level == StatusLevel.Error && finding.Resource.Namespace == @namespace
+                )
+                && await new NamespaceCheck(access.Api).IsMissingAsync(@namespace, cancellationToken)
+            )
+                throw new CommandException($"namespace {@namespace} does not exist; check -n, or use -A");
+            return PrintAll(format, @namespace, findings);
+        }
+
+        if (isAll)
+            throw new CommandException("a resource cannot be selected across all namespaces; use -n instead of -A");
+        var diagnosis = await diagnoser.DiagnoseAsync(key, cancellationToken);
+        services.Console.WriteResult(format, diagnosis, () => StatusLines.Of(diagnosis, services.Time.GetUtcNow()));
+        return ExitCodeOf(diagnosis.Findings);
     }
 
-    private static int PrintAll(CliServices services, string format, string? @namespace, List<StatusFinding> findings)
+    private int PrintAll(string format, string? @namespace, List<StatusFinding> findings)
     {
         var code = ExitCodeOf(findings);
         if (format != "text")

@@ -6,9 +6,11 @@ namespace GitOpsKafka.Cli.Operations;
 /// <c>gitopskafka suspend</c> and <c>gitopskafka resume</c> stop and continue the reconciliation of a source or of one
 /// resource.
 /// </summary>
-internal static class SuspendCommands
+internal sealed class SuspendCommands(Command command, CliServices services, bool shouldSuspend) : ICommandAction
 {
-    private static readonly HelpSections SuspendHelp = new(
+    public static readonly CommandHelp SuspendHelp = new(
+        "suspend",
+        "Suspend a source or one resource. Until you resume it, no commit is applied and no drift is reverted.",
         """
         # Keep a manual change of one topic, and apply no commits to that topic
         gitopskafka suspend kafkatopic/orders -n streaming
@@ -23,7 +25,9 @@ internal static class SuspendCommands
         """
     );
 
-    private static readonly HelpSections ResumeHelp = new(
+    public static readonly CommandHelp ResumeHelp = new(
+        "resume",
+        "Resume a suspended source or resource.",
         """
         # Apply the blocked changes of a topic, and revert its drift
         gitopskafka resume kafkatopic/orders -n streaming
@@ -38,36 +42,13 @@ internal static class SuspendCommands
         """
     );
 
-    public static Command CreateSuspend(CliServices services) =>
-        Configure(
-            new DocumentedCommand(
-                "suspend",
-                "Suspend a source or one resource. Until you resume it, no commit is applied and no drift is reverted.",
-                SuspendHelp
-            ),
-            services,
-            shouldSuspend: true
-        );
+    private readonly ResourceArguments _resource = new(command, services);
+    private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
 
-    public static Command CreateResume(CliServices services) =>
-        Configure(
-            new DocumentedCommand("resume", "Resume a suspended source or resource.", ResumeHelp),
-            services,
-            shouldSuspend: false
-        );
-
-    private static DocumentedCommand Configure(DocumentedCommand command, CliServices services, bool shouldSuspend)
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var resource = new ResourceArguments(command, services);
-        var output = command.AddOutput("text", "json", "yaml");
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                using var access = resource.Connect();
-                var handler = new SuspendHandler(services.Console, access.Api, output.Value);
-                return await handler.RunAsync(resource.Read(access)!, shouldSuspend, cancellationToken);
-            }
-        );
-        return command;
+        using var access = _resource.Connect();
+        var handler = new SuspendHandler(services.Console, access.Api, _output.Value);
+        return await handler.RunAsync(_resource.Read(access)!, shouldSuspend, cancellationToken);
     }
 }

@@ -8,9 +8,12 @@ namespace GitOpsKafka.Cli.Rebalance;
 /// <c>gitopskafka rebalance apply</c> requests the replica moves that <c>rebalance plan</c> shows. A worker performs
 /// them.
 /// </summary>
-internal static class RebalanceApplyCommand
+internal sealed class RebalanceApplyCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "apply",
+        "Start a rebalance and show its progress. A worker moves the replicas in batches, throttled by "
+            + "spec.rebalance of the cluster.",
         """
         # Balance the replicas across all brokers
         gitopskafka rebalance apply orders
@@ -26,31 +29,20 @@ internal static class RebalanceApplyCommand
         """
     );
 
-    public static Command Create(CliServices services)
+    private readonly Option<bool> _yes = command.AddFlag("--yes", "Do not ask for confirmation.", "-y");
+    private readonly ClusterArguments _cluster = new(command);
+    private readonly RebalanceOptions _options = new(command);
+    private readonly KubernetesOptions _kubernetes = new(command, services);
+
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand(
-            "apply",
-            "Start a rebalance and show its progress. A worker moves the replicas in batches, throttled by "
-                + "spec.rebalance of the cluster.",
-            Help
+        using var kubernetes = _kubernetes.Connect();
+        var live = await _cluster.GetClusterAsync(kubernetes, cancellationToken);
+        return await new RebalanceApplyHandler(services, kubernetes.Api).RunAsync(
+            live,
+            _options.ReadRequest(),
+            _yes.Value,
+            cancellationToken
         );
-        var yes = command.AddFlag("--yes", "Do not ask for confirmation.", "-y");
-        var cluster = new ClusterArguments(command);
-        var options = new RebalanceOptions(command);
-        var kubernetesOptions = new KubernetesOptions(command, services);
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                using var kubernetes = kubernetesOptions.Connect();
-                var live = await cluster.GetClusterAsync(kubernetes, cancellationToken);
-                return await new RebalanceApplyHandler(services, kubernetes.Api).RunAsync(
-                    live,
-                    options.ReadRequest(),
-                    yes.Value,
-                    cancellationToken
-                );
-            }
-        );
-        return command;
     }
 }

@@ -5,7 +5,9 @@ namespace GitOpsKafka.Cli.Rebalance;
 /// <summary><c>gitopskafka rebalance</c> groups the commands that move partition replicas between brokers.</summary>
 internal static class RebalanceCommand
 {
-    private static readonly HelpSections Help = new(
+    private static readonly CommandHelp Help = new(
+        "rebalance",
+        "Rebalance partition replicas across brokers.",
         """
         # Preview a rebalance of all brokers
         gitopskafka rebalance plan orders -n streaming
@@ -27,10 +29,10 @@ internal static class RebalanceCommand
     );
 
     public static Command Create(CliServices services) =>
-        new DocumentedCommand("rebalance", "Rebalance partition replicas across brokers.", Help)
+        new DocumentedCommand(Help)
         {
-            RebalancePlanCommand.Create(services),
-            RebalanceApplyCommand.Create(services),
-            RebalanceStatusCommand.Create(services),
+            RebalancePlanCommand.Help.Bind(command => new RebalancePlanCommand(command, services)),
+            RebalanceApplyCommand.Help.Bind(command => new RebalanceApplyCommand(command, services)),
+            RebalanceStatusCommand.Help.Bind(command => new RebalanceStatusCommand(command, services)),
         };
 }

@@ -3,7 +3,6 @@ using GitOpsKafka.Cli.Clusters;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Resources;
 
@@ -12,9 +11,11 @@ namespace GitOpsKafka.Cli.Rebalance;
 /// <summary>
 /// <c>gitopskafka rebalance status</c> prints the progress of replica moves from the cluster's status.
 /// </summary>
-internal static class RebalanceStatusCommand
+internal sealed class RebalanceStatusCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "status",
+        "Show the progress of a rebalance.",
         """
         # Show the progress of a rebalance
         gitopskafka rebalance status orders -n streaming
@@ -26,44 +27,34 @@ internal static class RebalanceStatusCommand
         """
     );
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand("status", "Show the progress of a rebalance.", Help);
-        var output = command.AddOutput("text", "json", "yaml");
-        var cluster = new ClusterArguments(command);
-        var kubernetesOptions = new KubernetesOptions(command, services);
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                using var kubernetes = kubernetesOptions.Connect();
-                var live = await cluster.GetClusterAsync(kubernetes, cancellationToken);
-                var observed = await ClusterRequester.ObserveAsync(kubernetes.Api, live, cancellationToken);
-                var request = ClusterRequest.Rebalance.PendingIn(live, observed).FirstOrDefault()?.Value ?? "";
-                return PrintStatus(services.Console, live, request, output.Value);
-            }
-        );
-        return command;
-    }
+    private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
+    private readonly ClusterArguments _cluster = new(command);
+    private readonly KubernetesOptions _kubernetes = new(command, services);
 
-    private static int PrintStatus(CliConsole console, KubeObject live, string request, string format)
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
+        using var kubernetes = _kubernetes.Connect();
+        var live = await _cluster.GetClusterAsync(kubernetes, cancellationToken);
+        var observed = await ClusterRequester.ObserveAsync(kubernetes.Api, live, cancellationToken);
+        var request = ClusterRequest.Rebalance.PendingIn(live, observed).FirstOrDefault()?.Value ?? "";
+
         var isInProgress = request.Length > 0 || live.Annotation(MetadataKeys.Scaling) is not null;
         var state = ResourceState.Of(live);
-        if (format != "text")
+        if (_output.Value != "text")
         {
             var cluster = ResourceKinds.ResourceOf(live.Key);
             var document = new StatusDocument(cluster, isInProgress, request, state.Name, state.Message);
-            console.WriteDocument(format, document);
+            services.Console.WriteDocument(_output.Value, document);
             return isInProgress ? ExitCode.Findings : ExitCode.Success;
         }
 
         if (!isInProgress)
         {
-            console.Note("no rebalance is in progress");
+            services.Console.Note("no rebalance is in progress");
             return ExitCode.Success;
         }
 
-        console.Write(
+        services.Console.Write(
             StyledLine.Of(
                 ($"{(request.Length > 0 ? request : "scaling")}: ", Tone.Plain),
                 (state.Name, state.Level.ToTone()),

@@ -14,9 +14,11 @@ using GitOpsKafka.Queries.Usage;
 namespace GitOpsKafka.Cli.Report;
 
 /// <summary><c>gitopskafka report</c> prints the storage, partitions and traffic of each team.</summary>
-internal static class ReportCommand
+internal sealed class ReportCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "report",
+        "Print the usage of each team against its budget, and the unused topics.",
         """
         # Report the clusters of a namespace, with the topics that were unused for 30 days
         gitopskafka report -n streaming
@@ -34,54 +36,50 @@ internal static class ReportCommand
         """
     );
 
-    public static Command Create(CliServices services)
+    private readonly Argument<string?> _name = command.AddOptionalArgument(
+        "CLUSTER",
+        "The name of the cluster. Defaults to all clusters."
+    );
+    private readonly Option<string?> _namespace = command.AddNamespace(
+        "The namespace of the clusters. Defaults to the namespace of the current context."
+    );
+    private readonly Option<bool> _allNamespaces = command.AddAllNamespaces();
+    private readonly Option<string?> _label = command.AddText(
+        "--by-label",
+        "Group the topics by this label instead of by tenant.",
+        "KEY"
+    );
+    private readonly Option<string?> _unusedFor = command.AddText(
+        "--unused-for",
+        "The time without writes and reads after which a topic is unused. Defaults to 30d.",
+        "DURATION"
+    );
+    private readonly Option<bool> _topics = command.AddFlag(
+        "--all-topics",
+        "List every topic. In CSV, the topics replace the teams."
+    );
+    private readonly Option<string> _output = command.AddOutput("table", "json", "yaml", "csv");
+    private readonly KubernetesOptions _kubernetes = new(command, services);
+    private readonly ServerAddressOption _servers = new(command);
+    private readonly PortForwardOption _portForward = new(command);
+
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand(
-            "report",
-            "Print the usage of each team against its budget, and the unused topics.",
-            Help
-        );
-        var name = command.AddOptionalArgument("CLUSTER", "The name of the cluster. Defaults to all clusters.");
-        var namespaceOption = command.AddNamespace(
-            "The namespace of the clusters. Defaults to the namespace of the current context."
-        );
-        var allNamespaces = command.AddAllNamespaces();
-        var label = command.AddText("--by-label", "Group the topics by this label instead of by tenant.", "KEY");
-        var unusedFor = command.AddText(
-            "--unused-for",
-            "The time without writes and reads after which a topic is unused. Defaults to 30d.",
-            "DURATION"
-        );
-        var topics = command.AddFlag("--all-topics", "List every topic. In CSV, the topics replace the teams.");
-        var output = command.AddOutput("table", "json", "yaml", "csv");
-        var kubernetesOptions = new KubernetesOptions(command, services);
-        var servers = new ServerAddressOption(command);
-        var portForward = new PortForwardOption(command);
-        command.SetAction(
-            async (_, cancellationToken) =>
-            {
-                var request = new UsageRequest(
-                    ParseIdle(unusedFor.Value ?? "30d"),
-                    label.Value,
-                    services.Time.GetUtcNow()
-                );
-                using var kubernetes = kubernetesOptions.Connect();
-                var @namespace = allNamespaces.Value ? null : namespaceOption.Value ?? kubernetes.Namespace;
-                var clusters = await ListClustersAsync(kubernetes.Api, @namespace, name.Value, cancellationToken);
+        var request = new UsageRequest(ParseIdle(_unusedFor.Value ?? "30d"), _label.Value, services.Time.GetUtcNow());
+        using var kubernetes = _kubernetes.Connect();
+        var @namespace = _allNamespaces.Value ? null : _namespace.Value ?? kubernetes.Namespace;
+        var clusters = await ListClustersAsync(kubernetes.Api, @namespace, _name.Value, cancellationToken);
 
-                using var forwarder = services.Forwarder(() => kubernetes.Api, portForward.Read());
-                var addresses = servers.Read(clusters is [var only] ? only.Key : null);
-                var kafka = services.Kafka(kubernetes.Api, new ServerRoutes(addresses, forwarder));
-                using var owner = kafka as IDisposable;
-                var report = new List<ClusterUsage>();
-                foreach (var cluster in clusters)
-                    report.Add(await ReadAsync(kubernetes.Api, kafka, cluster, request, cancellationToken));
+        using var forwarder = services.Forwarder(() => kubernetes.Api, _portForward.Read());
+        var addresses = _servers.Read(clusters is [var only] ? only.Key : null);
+        var kafka = services.Kafka(kubernetes.Api, new ServerRoutes(addresses, forwarder));
+        using var owner = kafka as IDisposable;
+        var report = new List<ClusterUsage>();
+        foreach (var cluster in clusters)
+            report.Add(await ReadAsync(kubernetes.Api, kafka, cluster, request, cancellationToken));
 
-                Print(services.Console, report, output.Value, topics.Value);
-                return report.Exists(usage => usage.Problem is not null) ? ExitCode.Findings : ExitCode.Success;
-            }
-        );
-        return command;
+        Print(services.Console, report, _output.Value, _topics.Value);
+        return report.Exists(usage => usage.Problem is not null) ? ExitCode.Findings : ExitCode.Success;
     }
 
     private static TimeSpan ParseIdle(string text) =>

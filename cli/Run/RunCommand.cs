@@ -10,9 +10,11 @@ namespace GitOpsKafka.Cli.Run;
 /// <c>gitopskafka run</c> runs the reconciler, the worker and the webhook in one process, for development and small
 /// installations.
 /// </summary>
-internal static class RunCommand
+internal sealed class RunCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "run",
+        "Reconcile a repository with the cluster of the current context, running all components in this process.",
         """
         # Reconcile a repository, and store the audit log in an existing Kafka cluster
         gitopskafka run --repository https://git.example.com/platform.git --bootstrap-servers kafka:9092
@@ -38,40 +40,15 @@ internal static class RunCommand
         """
     );
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand(
-            "run",
-            "Reconcile a repository with the cluster of the current context, running all components in this process.",
-            Help
-        );
-        var options = new RunOptions(command, services);
-        command.SetAction((_, cancellationToken) => RunAsync(options, command.IsVerbose, services, cancellationToken));
-        return command;
-    }
+    private readonly RunOptions _options = new(command, services);
 
-    /// <summary>Makes the embedded event topic available to the user's other commands.</summary>
-    private static IDisposable? Announce(BusOptions topic, CliServices services)
-    {
-        services.Console.Note($"the audit log is stored in {topic.SpoolDirectory}");
-        var registration = new LocalEventTopics(services).Register(topic);
-        if (registration is not null)
-            services.Console.Note($"to read it: gitopskafka audit list --bootstrap-servers {topic.BootstrapServers}");
-        return registration;
-    }
-
-    private static async Task<int> RunAsync(
-        RunOptions options,
-        bool isVerbose,
-        CliServices services,
-        CancellationToken cancellationToken
-    )
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
         try
         {
-            await using var settings = RunSettings.Read(options, services);
-            using var registration = settings.EmbeddedTopic is { } topic ? Announce(topic, services) : null;
-            await using var host = new RunHost(settings, services, isVerbose);
+            await using var settings = RunSettings.Read(_options, services);
+            using var registration = settings.EmbeddedTopic is { } topic ? Announce(topic) : null;
+            await using var host = new RunHost(settings, services, command.IsVerbose);
             await host.RunAsync(cancellationToken);
             return ExitCode.Success;
         }
@@ -80,5 +57,15 @@ internal static class RunCommand
         {
             throw new CommandException(problems.Split(Environment.NewLine), invalid);
         }
+    }
+
+    /// <summary>Makes the embedded event topic available to the user's other commands.</summary>
+    private IDisposable? Announce(BusOptions topic)
+    {
+        services.Console.Note($"the audit log is stored in {topic.SpoolDirectory}");
+        var registration = new LocalEventTopics(services).Register(topic);
+        if (registration is not null)
+            services.Console.Note($"to read it: gitopskafka audit list --bootstrap-servers {topic.BootstrapServers}");
+        return registration;
     }
 }

@@ -15,11 +15,13 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Cli.Ui;
 
 /// <summary><c>gitopskafka ui</c> serves the console on loopback, with the permissions of the user's kubeconfig.</summary>
-internal sealed class UiCommand(Command command, CliServices services)
+internal sealed class UiCommand(Command command, CliServices services) : ICommandAction
 {
     private const int DefaultPort = 8492;
 
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "ui",
+        "Serve the read-only web console on this machine, with the permissions of your kubeconfig.",
         """
         # Serve the console for the current context
         gitopskafka ui
@@ -50,18 +52,7 @@ internal sealed class UiCommand(Command command, CliServices services)
 
     private readonly PortForwardOption _portForward = new(command);
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand(
-            "ui",
-            "Serve the read-only web console on this machine, with the permissions of your kubeconfig.",
-            Help
-        );
-        command.SetAction(new UiCommand(command, services).RunAsync);
-        return command;
-    }
-
-    private async Task<int> RunAsync(ParseResult _, CancellationToken cancellationToken)
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
         var port = _port.Value;
         if (port is < 0 or > IPEndPoint.MaxPort)
