@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using System.Threading.Channels;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
@@ -22,6 +22,9 @@ internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRe
         request.Selector,
         request.Includes
     );
+
+    /// <summary>Keeps the output of the watches of different kinds from interleaving.</summary>
+    private readonly Lock _printing = new();
 
     private CliConsole Console => services.Console;
 
@@ -51,24 +54,11 @@ internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRe
         return missing.Count == 0 ? ExitCode.Success : ExitCode.Findings;
     }
 
-    /// <summary>Prints the existing resources, and then each change until canceled.</summary>
+    /// <summary>Prints the existing resources, and then each change until canceled or until a watch fails.</summary>
     public async Task<int> WatchAsync(CancellationToken cancellationToken)
     {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var printQueue = Channel.CreateBounded<Action>(100);
-        var watching = WatchAllAsync(printQueue.Writer, stop.Token);
-        try
-        {
-            // A single reader does all the printing, so the output of different kinds does not interleave.
-            await foreach (var print in printQueue.Reader.ReadAllAsync(cancellationToken))
-                print();
-        }
-        finally
-        {
-            await stop.CancelAsync();
-            await watching;
-        }
-
+        var watches = request.Kinds.Select(Func<CancellationToken, Task> (kind) => token => WatchAsync(kind, token));
+        await Loops.RunAsync(cancellationToken, watches.ToList());
         return ExitCode.Success;
     }
 
@@ -90,42 +80,27 @@ internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRe
         }
     }
 
-    /// <summary>
-    /// Watches all requested kinds. The first failure completes the channel, which passes it to the reader and so stops
-    /// the other watches.
-    /// </summary>
-    private async Task WatchAllAsync(ChannelWriter<Action> printQueue, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await await Task.WhenAny(request.Kinds.Select(kind => WatchAsync(kind, printQueue, cancellationToken)));
-            printQueue.Complete();
-        }
-        catch (Exception failure)
-        {
-            printQueue.Complete(failure);
-        }
-    }
-
-    private async Task WatchAsync(
-        ResourceKind kind,
-        ChannelWriter<Action> printQueue,
-        CancellationToken cancellationToken
-    )
+    private async Task WatchAsync(ResourceKind kind, CancellationToken cancellationToken)
     {
         while (true)
         {
             var list = await _query.ListAsync(kind, cancellationToken);
-            var table = new ResourceTable(kind, request.Namespace is null, request.Format == "wide", services.Time);
-            await printQueue.WriteAsync(() => PrintInitial(kind, list.Items, table), cancellationToken);
-            await _query.WatchAsync(
-                kind,
-                list.ResourceVersion,
-                (type, live) => printQueue.WriteAsync(() => PrintChange(kind, live, type, table), cancellationToken),
-                cancellationToken
-            );
+            var table = CreateTable(kind);
+            lock (_printing)
+                PrintInitial(kind, list.Items, table);
+            await _query.WatchAsync(kind, list.ResourceVersion, OnChangeAsync, cancellationToken);
+
+            ValueTask OnChangeAsync(WatchEventType type, KubeObject live)
+            {
+                lock (_printing)
+                    PrintChange(kind, live, type, table);
+                return ValueTask.CompletedTask;
+            }
         }
     }
+
+    private ResourceTable CreateTable(ResourceKind kind) =>
+        new(kind, request.Namespace is null, request.Format == "wide", services.Time);
 
     private void Print(List<(ResourceKind Kind, ObjectList List)> lists)
     {
@@ -140,11 +115,7 @@ internal sealed class GetHandler(CliServices services, IKubernetesApi api, GetRe
         {
             if (index > 0 && request.IsTable)
                 Console.Write(StyledLine.Empty);
-            PrintInitial(
-                kind,
-                list.Items,
-                new ResourceTable(kind, request.Namespace is null, request.Format == "wide", services.Time)
-            );
+            PrintInitial(kind, list.Items, CreateTable(kind));
         }
     }
 
