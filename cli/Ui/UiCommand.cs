@@ -67,8 +67,9 @@ internal sealed class UiCommand(Command command, CliServices services) : IComman
         var kafka = services.Kafka(kubernetes.Api, new ServerRoutes(addresses, forwarder));
         using var kafkaConnections = kafka as IDisposable;
         var auditLog = new DiscoveredAuditLog(_auditLog, services, kubernetes, forwarder);
-        await using var console = await StartAsync(
+        await using var console = await LoopbackConsole.StartAsync(
             port,
+            requiresToken: true,
             sources =>
             {
                 AddLogging(sources, command.IsVerbose);
@@ -114,23 +115,4 @@ internal sealed class UiCommand(Command command, CliServices services) : IComman
                 .SetMinimumLevel(isVerbose ? LogLevel.Warning : LogLevel.Error)
                 .AddConsole(console => console.LogToStandardErrorThreshold = LogLevel.Trace)
         );
-
-    private static async Task<LoopbackConsole> StartAsync(
-        int port,
-        Action<IServiceCollection> addSources,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            return await LoopbackConsole.StartAsync(port, requiresToken: true, addSources, cancellationToken);
-        }
-        catch (Exception failure) when (failure is IOException or System.Net.Sockets.SocketException)
-        {
-            throw new CommandException(
-                $"cannot listen on port {port}: {failure.GetBaseException().Message}; choose another with --port",
-                failure
-            );
-        }
-    }
 }

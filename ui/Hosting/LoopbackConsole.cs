@@ -1,6 +1,8 @@
 using System.Buffers.Text;
 using System.Net;
+using System.Net.Sockets;
 using System.Security.Cryptography;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Ui.Views;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -40,7 +42,7 @@ public sealed class LoopbackConsole : IAsyncDisposable
     /// Whether requests need a random token. Without it, every user of this machine can read the pages.
     /// </param>
     /// <param name="addServices">Registers the data sources, after the services of the pages.</param>
-    /// <exception cref="IOException">The port is in use.</exception>
+    /// <exception cref="CommandException">The port is in use.</exception>
     public static async Task<LoopbackConsole> StartAsync(
         int port,
         bool requiresToken,
@@ -77,10 +79,13 @@ public sealed class LoopbackConsole : IAsyncDisposable
             await application.StartAsync(cancellationToken);
             return new LoopbackConsole(application, token);
         }
-        catch
+        catch (Exception failure)
         {
             await StopAsync(application);
-            throw;
+            if (failure is not (IOException or SocketException))
+                throw;
+            var reason = failure.GetBaseException().Message;
+            throw new CommandException($"cannot listen on port {port}: {reason}; choose another with --port", failure);
         }
     }
 

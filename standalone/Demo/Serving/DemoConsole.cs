@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Ui.Hosting;
@@ -34,13 +33,10 @@ internal static class DemoConsole
                 cancellationToken
             );
         }
-        catch (Exception failure) when (failure is IOException or SocketException)
+        catch (CommandException) when (port is null)
         {
             // Another demo may be using the default port.
-            if (port is null)
-                return await StartAsync(platform, port: 0, cancellationToken);
-            var reason = failure.GetBaseException().Message;
-            throw new CommandException($"cannot listen on port {port}: {reason}; choose another with --port", failure);
+            return await StartAsync(platform, port: 0, cancellationToken);
         }
     }
 
