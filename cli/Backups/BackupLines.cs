@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Backup.Verification;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.BackupProtocol;
@@ -10,20 +9,36 @@ namespace GitOpsKafka.Cli.Backups;
 internal static class BackupLines
 {
     public static IEnumerable<StyledLine> Checkpoints(IEnumerable<ListedCheckpoint> checkpoints) =>
-        new TextTable(
-            "Checkpoint",
-            "Time",
-            "Commit",
-            "State",
-            "Topics",
-            "Records",
-            "Size",
-            "Total Records",
-            "Total Size"
-        ).Lines([.. checkpoints.Select(Row)]);
+        TextTable.Of(
+            checkpoints,
+            ("Checkpoint", checkpoint => checkpoint.Sequence.ToString()),
+            ("Time", checkpoint => Time(checkpoint.Time)),
+            ("Commit", checkpoint => checkpoint.Commit is { } commit ? commit[..Math.Min(commit.Length, 8)] : "<none>"),
+            ("State", checkpoint =>
+                checkpoint.Complete
+                    ? new StyledText("complete", Tone.Success)
+                    : new StyledText("incomplete", Tone.Faint)
+            ),
+            ("Topics", checkpoint => checkpoint.Topics.ToString()),
+            ("Records", checkpoint => checkpoint.Records.ToString()),
+            ("Size", checkpoint => Size(checkpoint.Bytes)),
+            ("Total Records", checkpoint => checkpoint.TotalRecords.ToString()),
+            ("Total Size", checkpoint => Size(checkpoint.TotalBytes))
+        );
 
     public static IEnumerable<StyledLine> Topics(IEnumerable<ListedTopic> topics) =>
-        new TextTable("Topic", "Id", "First", "Last", "State", "Records", "Size").Lines([.. topics.Select(Row)]);
+        TextTable.Of(
+            topics,
+            ("Topic", topic => topic.Name),
+            ("Id", topic => new StyledText(topic.Id, Tone.Faint)),
+            ("First", topic => Point(topic.FirstRecoverablePoint)),
+            ("Last", topic => Point(topic.LastRecoverablePoint)),
+            ("State", topic =>
+                topic.Current ? new StyledText("current", Tone.Success) : new StyledText("removed", Tone.Warning)
+            ),
+            ("Records", topic => topic.Records?.ToString() ?? "<unknown>"),
+            ("Size", topic => topic.Bytes is { } bytes ? Size(bytes) : "<unknown>")
+        );
 
     public static string Summary(BackupListDocument backup)
     {
@@ -77,28 +92,4 @@ internal static class BackupLines
     private static string Time(DateTimeOffset time) => $"{time.UtcDateTime:yyyy-MM-ddTHH:mm:ssZ}";
 
     private static string Point(CheckpointSummary point) => $"{point.Sequence} ({Time(point.Time)})";
-
-    private static ImmutableArray<StyledText> Row(ListedCheckpoint checkpoint) =>
-        [
-            checkpoint.Sequence.ToString(),
-            Time(checkpoint.Time),
-            checkpoint.Commit is { } commit ? commit[..Math.Min(commit.Length, 8)] : "<none>",
-            checkpoint.Complete ? new StyledText("complete", Tone.Success) : new StyledText("incomplete", Tone.Faint),
-            checkpoint.Topics.ToString(),
-            checkpoint.Records.ToString(),
-            Size(checkpoint.Bytes),
-            checkpoint.TotalRecords.ToString(),
-            Size(checkpoint.TotalBytes),
-        ];
-
-    private static ImmutableArray<StyledText> Row(ListedTopic topic) =>
-        [
-            topic.Name,
-            new StyledText(topic.Id, Tone.Faint),
-            Point(topic.FirstRecoverablePoint),
-            Point(topic.LastRecoverablePoint),
-            topic.Current ? new StyledText("current", Tone.Success) : new StyledText("removed", Tone.Warning),
-            topic.Records?.ToString() ?? "<unknown>",
-            topic.Bytes is { } bytes ? Size(bytes) : "<unknown>",
-        ];
 }

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.BackupProtocol;
 
@@ -12,16 +11,16 @@ internal static class MissingLines
     {
         if (ranges.Count == 0)
             return [];
-        var table = new TextTable("Topic", "Partition", "Missing offsets", "Records", "Object");
-        return [StyledLine.Of(("", Tone.Plain)), .. table.Lines([.. ranges.Select(Row)])];
+        var table = TextTable.Of(
+            ranges,
+            ("Topic", range => range.Topic),
+            ("Partition", range => $"{range.Partition}"),
+            ("Missing offsets", range =>
+                range.ToOffset is { } end ? $"{range.FromOffset} to {end - 1}" : $"from {range.FromOffset} on"
+            ),
+            ("Records", range => range.Records is { } records ? $"{records}" : "unknown"),
+            ("Object", range => range.Key)
+        );
+        return [StyledLine.Empty, .. table];
     }
-
-    private static ImmutableArray<StyledText> Row(MissingRange range) =>
-        [
-            range.Topic,
-            $"{range.Partition}",
-            range.ToOffset is { } end ? $"{range.FromOffset} to {end - 1}" : $"from {range.FromOffset} on",
-            range.Records is { } records ? $"{records}" : "unknown",
-            range.Key,
-        ];
 }

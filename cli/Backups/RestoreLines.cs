@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Rules;
@@ -10,17 +9,21 @@ namespace GitOpsKafka.Cli.Backups;
 internal static class RestoreLines
 {
     public static IEnumerable<StyledLine> Topics(RestorePlanDocument plan) =>
-        new TextTable(
-            "Topic",
-            "Target",
-            "Checkpoint",
-            "Partitions",
-            "Records",
-            "Size",
-            "Expiring",
-            "Gaps",
-            "Groups"
-        ).Lines([.. plan.Topics.Select(Row)]);
+        TextTable.Of(
+            plan.Topics,
+            ("Topic", topic => topic.Name),
+            ("Target", topic => topic.Target),
+            ("Checkpoint", topic => $"{topic.Checkpoint}"),
+            ("Partitions", topic => $"{topic.Partitions}"),
+            ("Records", topic => $"{topic.Records}"),
+            ("Size", topic => BackupLines.Size(topic.Bytes)),
+            ("Expiring", topic => new StyledText(
+                $"{topic.ExpiringRecords}",
+                topic.ExpiringRecords > 0 ? Tone.Warning : Tone.Plain
+            )),
+            ("Gaps", topic => new StyledText($"{topic.Gaps.Count}", topic.Gaps.Count > 0 ? Tone.Warning : Tone.Plain)),
+            ("Groups", topic => $"{topic.Groups.Count}")
+        );
 
     public static string Summary(RestorePlanDocument plan)
     {
@@ -55,17 +58,4 @@ internal static class RestoreLines
     private static string Amounts(int topics, long records, long bytes, int groups) =>
         $"{Print.Count(topics, "topic")}, {records} {(records == 1 ? "record" : "records")} "
         + $"({BackupLines.Size(bytes)}), {Print.Count(groups, "group")}";
-
-    private static ImmutableArray<StyledText> Row(RestoredTopicDocument topic) =>
-        [
-            topic.Name,
-            topic.Target,
-            $"{topic.Checkpoint}",
-            $"{topic.Partitions}",
-            $"{topic.Records}",
-            BackupLines.Size(topic.Bytes),
-            new StyledText($"{topic.ExpiringRecords}", topic.ExpiringRecords > 0 ? Tone.Warning : Tone.Plain),
-            new StyledText($"{topic.Gaps.Count}", topic.Gaps.Count > 0 ? Tone.Warning : Tone.Plain),
-            $"{topic.Groups.Count}",
-        ];
 }

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.CommandLine;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Rules;
@@ -47,17 +46,15 @@ internal sealed class RulesCommand(Command command, CliServices services) : ICom
     }
 
     private static IEnumerable<StyledLine> Table(IReadOnlyCollection<RuleInfo> rules) =>
-        new TextTable("Id", "Severity", "Tier", "Kinds", "When", "Title").Lines([.. rules.Select(Row)]);
-
-    private static ImmutableArray<StyledText> Row(RuleInfo rule) =>
-        [
-            rule.Id,
-            new StyledText(SeverityName(rule.Severity), ToneOf(rule.Severity)),
-            $"{rule.Tier}".ToLowerInvariant(),
-            string.Join(',', rule.Kinds),
-            rule.Kinds.IsEmpty ? "" : DescribeMoment(rule.Moment),
-            rule.Title,
-        ];
+        TextTable.Of(
+            rules,
+            ("Id", rule => rule.Id),
+            ("Severity", rule => new StyledText(SeverityName(rule.Severity), ToneOf(rule.Severity))),
+            ("Tier", rule => $"{rule.Tier}".ToLowerInvariant()),
+            ("Kinds", rule => string.Join(',', rule.Kinds)),
+            ("When", rule => rule.Kinds.IsEmpty ? "" : DescribeMoment(rule.Moment)),
+            ("Title", rule => rule.Title)
+        );
 
     private static IEnumerable<StyledLine> Explain(RuleInfo rule) =>
         [

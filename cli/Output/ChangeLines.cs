@@ -111,22 +111,19 @@ internal static class ChangeLines
     /// The outcome line shows the latest one, and JSON and YAML output include them all.
     /// </summary>
     private static IEnumerable<StyledLine> EventTable(IEnumerable<AuditLogEntry> events) =>
-        new TextTable("Time", "Event", "Partition", "Offset", "Producer", "Chain", "Message").Lines([
-            .. events
-                .Where(entry => entry.Envelope.Data is not PlatformEvent.ChangeProgressed { Copying: not null })
-                .Select(Row),
-        ]);
-
-    private static ImmutableArray<StyledText> Row(AuditLogEntry entry) =>
-        [
-            Durations.FormatTime(entry.Envelope.Time),
-            new StyledText(EventText.ShortType(entry.Envelope.Data), EventText.LevelOf(entry.Envelope.Data).ToTone()),
-            entry.Record.Partition.ToString(),
-            entry.Record.Offset.ToString(),
-            $"{entry.Envelope.Producer} #{entry.Envelope.Sequence}",
-            entry.Envelope.Chain[..12],
-            EventText.Describe(entry.Envelope.Data),
-        ];
+        TextTable.Of(
+            events.Where(entry => entry.Envelope.Data is not PlatformEvent.ChangeProgressed { Copying: not null }),
+            ("Time", entry => Durations.FormatTime(entry.Envelope.Time)),
+            ("Event", entry => new StyledText(
+                EventText.ShortType(entry.Envelope.Data),
+                EventText.LevelOf(entry.Envelope.Data).ToTone()
+            )),
+            ("Partition", entry => entry.Record.Partition.ToString()),
+            ("Offset", entry => entry.Record.Offset.ToString()),
+            ("Producer", entry => $"{entry.Envelope.Producer} #{entry.Envelope.Sequence}"),
+            ("Chain", entry => entry.Envelope.Chain[..12]),
+            ("Message", entry => EventText.Describe(entry.Envelope.Data))
+        );
 
     private static StyledLine Field(string name, string value) =>
         StyledLine.Of((name.PadRight(11), Tone.Strong), (value, Tone.Plain));

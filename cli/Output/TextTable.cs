@@ -14,6 +14,16 @@ internal sealed class TextTable(params ReadOnlySpan<string> headers)
     private readonly ImmutableArray<string> _headers = [.. headers];
     private int[]? _widths;
 
+    /// <summary>Formats a table with one row for each item.</summary>
+    public static IEnumerable<StyledLine> Of<T>(
+        IEnumerable<T> items,
+        params (string Header, Func<T, StyledText> Cell)[] columns
+    )
+    {
+        var rows = items.Select(item => columns.Select(column => column.Cell(item)).ToImmutableArray());
+        return new TextTable(Array.ConvertAll(columns, column => column.Header)).Lines([.. rows]);
+    }
+
     /// <summary>
     /// Formats the header and the rows. Rows that are later passed to <see cref="Row"/> use the same column widths.
     /// </summary>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries.Audit;
@@ -10,7 +9,14 @@ internal static class VerificationLines
 {
     public static IEnumerable<StyledLine> Of(AuditLogReport report) =>
         [
-            .. new TextTable("Producer", "Events", "First", "Last", "Head").Lines([.. report.Chains.Select(Row)]),
+            .. TextTable.Of(
+                report.Chains,
+                ("Producer", chain => chain.Producer),
+                ("Events", chain => chain.Count.ToString()),
+                ("First", chain => chain.First.ToString()),
+                ("Last", chain => chain.Head.Sequence.ToString()),
+                ("Head", chain => new StyledText(chain.Head.Chain, Tone.Faint))
+            ),
             .. report.Findings.IsEmpty ? [] : report.Findings.Select(Line).Prepend(StyledLine.Empty),
         ];
 
@@ -56,15 +62,6 @@ internal static class VerificationLines
             ? proved
             : $"{proved}; for {Print.Count((int)anchor.NewerEvents, "newer event")}, only the hash chains were checked";
     }
-
-    private static ImmutableArray<StyledText> Row(ProducerChain chain) =>
-        [
-            chain.Producer,
-            chain.Count.ToString(),
-            chain.First.ToString(),
-            chain.Head.Sequence.ToString(),
-            new StyledText(chain.Head.Chain, Tone.Faint),
-        ];
 
     private static StyledLine Line(AuditLogFinding finding) =>
         StyledLine.Of((finding.Describe(), finding.IsTampering ? Tone.Error : Tone.Faint));

@@ -64,18 +64,17 @@ internal static class ReportOutput
     /// <param name="listsAllTopics">Whether to list every topic instead of only unused and missing ones.</param>
     public static IEnumerable<StyledLine> Tables(ClusterUsage usage, bool listsAllTopics)
     {
-        var teams = usage.Teams.Select(team =>
-            Row(
-                team.Team,
-                Count(team.Topics),
-                Count(team.Partitions),
-                Count(team.MaxPartitions, NotSet),
-                Bytes(team.Bytes),
-                Bytes(team.ReservedBytes, NotSet),
-                Bytes(team.BudgetBytes, NotSet),
-                Rate(team.RecordsPerSecond),
-                Count(team.UnusedTopics)
-            )
+        var teams = TextTable.Of(
+            usage.Teams,
+            ("team", team => team.Team),
+            ("topics", team => Count(team.Topics)),
+            ("partitions", team => Count(team.Partitions)),
+            ("limit", team => Count(team.MaxPartitions, NotSet)),
+            ("storage", team => Bytes(team.Bytes)),
+            ("reserved", team => Bytes(team.ReservedBytes, NotSet)),
+            ("budget", team => Bytes(team.BudgetBytes, NotSet)),
+            ("records/s", team => Rate(team.RecordsPerSecond)),
+            ("unused", team => Count(team.UnusedTopics))
         );
         var shared = usage
             .Budgets.Where(budget => budget.Team is null)
@@ -92,17 +91,7 @@ internal static class ReportOutput
         return
         [
             StyledLine.Of((usage.Cluster.ToString(), Tone.Strong)),
-            .. new TextTable(
-                "team",
-                "topics",
-                "partitions",
-                "limit",
-                "storage",
-                "reserved",
-                "budget",
-                "records/s",
-                "unused"
-            ).Lines([.. teams]),
+            .. teams,
             .. shared,
             .. topics.Count == 0
                 ? []
@@ -114,15 +103,12 @@ internal static class ReportOutput
 
     private static ImmutableArray<StyledText> RowOf(TopicUsage topic)
     {
-        string[] values =
+        StyledText[] values =
             topic.Activity == TopicUsage.Missing
                 ? [NotSet, NotSet, NotSet]
                 : [Count(topic.Partitions), Bytes(topic.Bytes), Rate(topic.RecordsPerSecond)];
-        return Row([topic.Topic, topic.Team, topic.Owner ?? NotSet, topic.Type, topic.Activity, .. values]);
+        return [topic.Topic, topic.Team, topic.Owner ?? NotSet, topic.Type, topic.Activity, .. values];
     }
-
-    private static ImmutableArray<StyledText> Row(params string[] cells) =>
-        [.. cells.Select(cell => new StyledText(cell, Tone.Plain))];
 
     private static string Count(int? count, string absent = Unknown) =>
         count?.ToString(CultureInfo.InvariantCulture) ?? absent;
