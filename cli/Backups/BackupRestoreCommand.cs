@@ -67,9 +67,8 @@ internal sealed class BackupRestoreCommand(Command command, CliServices services
     )
     {
         var (plan, fault) = await PlanAsync(repository, client, settings, services.Time, cancellationToken);
-        var document = RestorePlanDocument.Of(settings.Id, plan) with { Fault = fault };
-        services.Console.WriteResult(_output.Value, document, () =>
-            RestoreLines.Topics(document).Concat(MissingLines.Table(document.Missing))
+        services.Console.WriteResult(_output.Value, RestorePlanDocument.Of(settings.Id, plan, fault), () =>
+            RestoreLines.Topics(plan).Concat(MissingLines.Table(plan.Missing))
         );
         foreach (var warning in RestoreStatus.Limit(plan.Warnings))
             services.Console.Warn(warning);
@@ -83,8 +82,8 @@ internal sealed class BackupRestoreCommand(Command command, CliServices services
             services.Console.Note(
                 "not checked: the stored records, and write access to the journal, topics, groups and ACLs"
             );
-        services.Console.Note(RestoreLines.Summary(document));
-        return document.Missing.Count > 0 ? ExitCode.Findings : ExitCode.Success;
+        services.Console.Note(RestoreLines.Summary(plan));
+        return plan.Missing.Count > 0 ? ExitCode.Findings : ExitCode.Success;
     }
 
     /// <param name="client">Null to plan from the store alone.</param>

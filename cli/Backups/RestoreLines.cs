@@ -1,3 +1,4 @@
+using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Rules;
@@ -8,9 +9,9 @@ namespace GitOpsKafka.Cli.Backups;
 /// <summary>Formats the plan, the progress and the result of a restore as text. Pure.</summary>
 internal static class RestoreLines
 {
-    public static IEnumerable<StyledLine> Topics(RestorePlanDocument plan) =>
+    public static IEnumerable<StyledLine> Topics(RestorePlan plan) =>
         TextTable.Of(
-            plan.Topics,
+            plan.Topics.Select(RestoredTopicDocument.Of),
             ("Topic", topic => topic.Name),
             ("Target", topic => topic.Target),
             ("Checkpoint", topic => $"{topic.Checkpoint}"),
@@ -25,10 +26,10 @@ internal static class RestoreLines
             ("Groups", topic => $"{topic.Groups.Count}")
         );
 
-    public static string Summary(RestorePlanDocument plan)
+    public static string Summary(RestorePlan plan)
     {
-        var acls = plan.Acls > 0 ? $", {Print.Count(plan.Acls, "ACL")}" : "";
-        var quotas = plan.Quotas > 0 ? $", {Print.Count(plan.Quotas, "quota")}" : "";
+        var acls = plan.Acls.Count > 0 ? $", {Print.Count(plan.Acls.Count, "ACL")}" : "";
+        var quotas = plan.Quotas.Count > 0 ? $", {Print.Count(plan.Quotas.Count, "quota")}" : "";
         return $"would restore {Amounts(plan.Topics.Count, plan.Records, plan.Bytes, plan.Groups.Count)}{acls}{quotas}";
     }
 

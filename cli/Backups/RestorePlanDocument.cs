@@ -3,39 +3,28 @@ using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Cli.Backups;
 
-/// <summary>The result of <c>backup restore --dry-run</c>. Immutable.</summary>
-/// <param name="Id">Null if neither an id nor a cluster is specified.</param>
-/// <param name="Checkpoint">The newest checkpoint that the restore reads.</param>
-/// <param name="Bytes">The size of the records without compression.</param>
-internal sealed record RestorePlanDocument(
-    string? Id,
-    CheckpointSummary Checkpoint,
-    IReadOnlyList<RestoredTopicDocument> Topics,
-    long Records,
-    long Bytes,
-    IReadOnlyList<string> Groups,
-    int Acls,
-    int Quotas,
-    IReadOnlyList<string> Warnings,
-    IReadOnlyList<MissingRange> Missing
-)
+/// <summary>The result of <c>backup restore --dry-run</c>.</summary>
+internal static class RestorePlanDocument
 {
-    /// <summary>Why the restore would not run this plan. Null if it would.</summary>
-    public JobFault? Fault { get; init; }
-
-    public static RestorePlanDocument Of(string id, RestorePlan plan) =>
-        new(
-            id.Length == 0 ? null : id,
-            plan.Checkpoint,
-            [.. plan.Topics.Select(RestoredTopicDocument.Of)],
-            plan.Records,
-            plan.Bytes,
-            plan.Groups,
-            plan.Acls.Count,
-            plan.Quotas.Count,
-            plan.Warnings,
-            plan.Missing
-        );
+    /// <param name="id">Empty if neither an id nor a cluster is specified.</param>
+    /// <param name="fault">Why the restore would not run this plan. Null if it would.</param>
+    public static object Of(string id, RestorePlan plan, JobFault? fault) =>
+        new
+        {
+            id = id.Length == 0 ? null : id,
+            // The newest checkpoint that the restore reads.
+            checkpoint = plan.Checkpoint,
+            topics = plan.Topics.Select(RestoredTopicDocument.Of),
+            records = plan.Records,
+            // The size of the records without compression.
+            bytes = plan.Bytes,
+            groups = plan.Groups,
+            acls = plan.Acls.Count,
+            quotas = plan.Quotas.Count,
+            warnings = plan.Warnings,
+            missing = plan.Missing,
+            fault,
+        };
 }
 
 /// <summary>One topic of a <see cref="RestorePlanDocument"/>. Immutable.</summary>

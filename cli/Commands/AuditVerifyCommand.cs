@@ -72,12 +72,7 @@ internal sealed class AuditVerifyCommand(Command command, CliServices services, 
             );
 
         var anchor = AuditLogAnchor.Of(report, checkpoint?.Heads ?? [], savedHeads);
-        var document = VerificationDocument.Of(report) with
-        {
-            IsAnchored = anchor.Exists,
-            UnanchoredEvents = anchor.NewerEvents,
-            Checkpoint = checkpoint,
-        };
+        var document = VerificationDocument.Of(report, anchor, checkpoint);
         console.WriteResult(_output.Value, document, () => VerificationLines.Of(report));
         if (checkpoint is not null)
         {
@@ -105,7 +100,7 @@ internal sealed class AuditVerifyCommand(Command command, CliServices services, 
         try
         {
             await using var file = File.OpenRead(path);
-            var report = await JsonSerializer.DeserializeAsync<VerificationDocument>(
+            var report = await JsonSerializer.DeserializeAsync<VerificationDocument.Saved>(
                 file,
                 JsonSerializerOptions.Web,
                 cancellationToken
