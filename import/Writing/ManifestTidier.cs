@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
@@ -18,100 +17,59 @@ internal static class ManifestTidier
     /// <summary>Tools that read YAML numbers as 64-bit floats represent integers up to this value exactly.</summary>
     private const long MaxExactInteger = 1L << 53;
 
-    private static readonly JsonWriterOptions WriterOptions = new()
+    private static readonly JsonSerializerOptions Options = new()
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
     public static JsonElement Tidy(ImportedManifest manifest)
     {
-        var buffer = new ArrayBufferWriter<byte>(1024);
-        using (var writer = new Utf8JsonWriter(buffer, WriterOptions))
+        var metadata = new JsonObject { ["name"] = manifest.Name, ["namespace"] = manifest.Namespace };
+        if (manifest.Labels.Count > 0)
+            metadata["labels"] = Sorted(manifest.Labels, text => text);
+        if (manifest.Annotations.Count > 0)
+            metadata["annotations"] = Sorted(manifest.Annotations, text => text);
+
+        var kind = ResourceKinds.Get(manifest.Kind);
+        var json = kind.Type.NewObject(metadata);
+        json["spec"] = TidyValue(KindSchema.Of(kind).Spec, manifest.Spec);
+        return JsonSerializer.SerializeToElement(json, Options);
+    }
+
+    private static JsonNode? TidyValue(SchemaNode? schema, JsonNode? value) =>
+        (schema, value) switch
         {
-            writer.WriteStartObject();
-            writer.WriteString("apiVersion", ResourceKinds.ApiVersion);
-            writer.WriteString("kind", manifest.Kind);
-            writer.WriteStartObject("metadata");
-            writer.WriteString("name", manifest.Name);
-            writer.WriteString("namespace", manifest.Namespace);
-            WriteStrings(writer, "labels", manifest.Labels);
-            WriteStrings(writer, "annotations", manifest.Annotations);
-            writer.WriteEndObject();
-            writer.WritePropertyName("spec");
-            Write(writer, KindSchema.Of(ResourceKinds.Get(manifest.Kind)).Spec, manifest.Spec);
-            writer.WriteEndObject();
-        }
+            (SchemaNode.Object fields, JsonObject json) => TidyObject(fields, json),
+            (SchemaNode.Map map, JsonObject json) => Sorted(json, entry => TidyValue(map.Values, entry)),
+            (SchemaNode.List list, JsonArray items) => new JsonArray([
+                .. items.Select(item => TidyValue(list.Items, item)),
+            ]),
+            (SchemaNode.Setting, JsonValue setting) when setting.TryGetValue<string>(out var text) => TidySetting(text),
+            _ => value?.DeepClone(),
+        };
 
-        return JsonElement.Parse(buffer.WrittenSpan);
-    }
+    private static JsonObject Sorted<T>(IEnumerable<KeyValuePair<string, T>> map, Func<T, JsonNode?> convert) =>
+        new(
+            map.OrderBy(entry => entry.Key, StringComparer.Ordinal)
+                .Select(entry => KeyValuePair.Create(entry.Key, convert(entry.Value)))
+        );
 
-    private static void WriteStrings(Utf8JsonWriter writer, string name, IReadOnlyDictionary<string, string> map)
+    private static JsonObject TidyObject(SchemaNode.Object schema, JsonObject json)
     {
-        if (map.Count == 0)
-            return;
-        writer.WriteStartObject(name);
-        foreach (var (key, value) in map.OrderBy(entry => entry.Key, StringComparer.Ordinal))
-            writer.WriteString(key, value);
-        writer.WriteEndObject();
-    }
-
-    private static void Write(Utf8JsonWriter writer, SchemaNode? schema, JsonNode? value)
-    {
-        switch (schema, value)
-        {
-            case (_, null):
-                writer.WriteNullValue();
-                break;
-            case (SchemaNode.Object fields, JsonObject json):
-                WriteObject(writer, fields, json);
-                break;
-            case (SchemaNode.Map map, JsonObject json):
-                writer.WriteStartObject();
-                foreach (var (key, entry) in json.OrderBy(entry => entry.Key, StringComparer.Ordinal))
-                {
-                    writer.WritePropertyName(key);
-                    Write(writer, map.Values, entry);
-                }
-
-                writer.WriteEndObject();
-                break;
-            case (SchemaNode.List list, JsonArray items):
-                writer.WriteStartArray();
-                foreach (var item in items)
-                    Write(writer, list.Items, item);
-                writer.WriteEndArray();
-                break;
-            case (SchemaNode.Setting, JsonValue setting) when setting.TryGetValue<string>(out var text):
-                WriteSetting(writer, text);
-                break;
-            default:
-                value.WriteTo(writer);
-                break;
-        }
-    }
-
-    private static void WriteObject(Utf8JsonWriter writer, SchemaNode.Object schema, JsonObject json)
-    {
-        writer.WriteStartObject();
+        var tidied = new JsonObject();
         foreach (var property in schema.Properties)
         {
             if (json[property.Name] is { } value && !IsRedundant(property, value))
-            {
-                writer.WritePropertyName(property.Name);
-                Write(writer, property.Node, value);
-            }
+                tidied[property.Name] = TidyValue(property.Node, value);
         }
 
         foreach (var (name, value) in json)
         {
             if (value is not null && schema.Find(name) is null)
-            {
-                writer.WritePropertyName(name);
-                value.WriteTo(writer);
-            }
+                tidied[name] = value.DeepClone();
         }
 
-        writer.WriteEndObject();
+        return tidied;
     }
 
     private static bool IsRedundant(SchemaProperty property, JsonNode value) =>
@@ -131,18 +89,15 @@ internal static class ManifestTidier
             _ => false,
         };
 
-    /// <summary>Writes a number or a boolean without quotes only if that leaves its text unchanged.</summary>
-    private static void WriteSetting(Utf8JsonWriter writer, string text)
+    /// <summary>Returns a number or a boolean without quotes only if that leaves its text unchanged.</summary>
+    private static JsonValue TidySetting(string text)
     {
         if (text is "true" or "false")
-            writer.WriteBooleanValue(text == "true");
-        else if (
+            return JsonValue.Create(text == "true");
+        var isNumber =
             long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             && number is > -MaxExactInteger and < MaxExactInteger
-            && number.ToString(CultureInfo.InvariantCulture) == text
-        )
-            writer.WriteNumberValue(number);
-        else
-            writer.WriteStringValue(text);
+            && number.ToString(CultureInfo.InvariantCulture) == text;
+        return isNumber ? JsonValue.Create(number) : JsonValue.Create(text);
     }
 }
