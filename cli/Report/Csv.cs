@@ -13,6 +13,13 @@ internal static partial class Csv
             rows.Select(row => row.Select(Format)).Prepend(headers).Select(cells => string.Join(',', cells) + "\r\n")
         );
 
+    /// <summary>Writes one row for each item.</summary>
+    public static string Of<T>(IEnumerable<T> items, params (string Header, Func<T, object?> Cell)[] columns) =>
+        Write(
+            columns.Select(column => column.Header),
+            items.Select(item => Array.ConvertAll(columns, column => column.Cell(item)))
+        );
+
     private static string Format(object? cell) =>
         cell switch
         {

@@ -12,53 +12,36 @@ internal static class ReportOutput
     private const string NotSet = "-";
 
     public static string TeamsAsCsv(IEnumerable<ClusterUsage> clusters) =>
-        Csv.Write(
-            [
-                "cluster",
-                "team",
-                "topics",
-                "partitions",
-                "maxPartitions",
-                "bytes",
-                "reservedBytes",
-                "budgetBytes",
-                "recordsPerSecond",
-                "unusedTopics",
-            ],
+        Csv.Of(
             from usage in clusters
             from team in usage.Teams
-            select new object?[]
-            {
-                usage.Cluster,
-                team.Team,
-                team.Topics,
-                team.Partitions,
-                team.MaxPartitions,
-                team.Bytes,
-                team.ReservedBytes,
-                team.BudgetBytes,
-                team.RecordsPerSecond,
-                team.UnusedTopics,
-            }
+            select (usage.Cluster, Usage: team),
+            ("cluster", row => row.Cluster),
+            ("team", row => row.Usage.Team),
+            ("topics", row => row.Usage.Topics),
+            ("partitions", row => row.Usage.Partitions),
+            ("maxPartitions", row => row.Usage.MaxPartitions),
+            ("bytes", row => row.Usage.Bytes),
+            ("reservedBytes", row => row.Usage.ReservedBytes),
+            ("budgetBytes", row => row.Usage.BudgetBytes),
+            ("recordsPerSecond", row => row.Usage.RecordsPerSecond),
+            ("unusedTopics", row => row.Usage.UnusedTopics)
         );
 
     public static string TopicsAsCsv(IEnumerable<ClusterUsage> clusters) =>
-        Csv.Write(
-            ["cluster", "topic", "team", "owner", "type", "activity", "partitions", "bytes", "recordsPerSecond"],
+        Csv.Of(
             from usage in clusters
             from topic in usage.Topics
-            select new object?[]
-            {
-                usage.Cluster,
-                topic.Topic,
-                topic.Team,
-                topic.Owner,
-                topic.Type,
-                topic.Activity,
-                topic.Partitions,
-                topic.Bytes,
-                topic.RecordsPerSecond,
-            }
+            select (usage.Cluster, Usage: topic),
+            ("cluster", row => row.Cluster),
+            ("topic", row => row.Usage.Topic),
+            ("team", row => row.Usage.Team),
+            ("owner", row => row.Usage.Owner),
+            ("type", row => row.Usage.Type),
+            ("activity", row => row.Usage.Activity),
+            ("partitions", row => row.Usage.Partitions),
+            ("bytes", row => row.Usage.Bytes),
+            ("recordsPerSecond", row => row.Usage.RecordsPerSecond)
         );
 
     /// <param name="listsAllTopics">Whether to list every topic instead of only unused and missing ones.</param>
