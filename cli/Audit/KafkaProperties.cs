@@ -14,12 +14,13 @@ internal static class KafkaProperties
     /// <summary>The property that can replace <c>--bootstrap-servers</c>.</summary>
     public const string BootstrapServers = "bootstrap.servers";
 
-    public static Option<string?> AddOption(Command command) =>
+    public static Option<string?> AddOption(Command command, params string[] aliases) =>
         command.AddText(
             "--kafka-config",
             "Path to the properties file of a librdkafka or Java client, with properties such as security.protocol and "
                 + "sasl.*.",
-            "FILE"
+            "FILE",
+            aliases
         );
 
     /// <exception cref="CommandException">The file is missing or invalid.</exception>

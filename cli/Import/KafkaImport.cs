@@ -23,7 +23,8 @@ internal sealed class KafkaImport(Command command, CliServices services)
         "--bootstrap-server"
     );
 
-    private readonly Option<string?> _config = AddConfigOption(command);
+    // The alias is the name that the option has in Kafka's tools.
+    private readonly Option<string?> _config = KafkaProperties.AddOption(command, "--command-config");
 
     private readonly Option<string?> _serverName = command.AddText(
         "--tls-server-name",
@@ -79,14 +80,6 @@ internal sealed class KafkaImport(Command command, CliServices services)
                 failure
             );
         }
-    }
-
-    /// <summary>Adds the name that the option has in Kafka's tools.</summary>
-    private static Option<string?> AddConfigOption(Command command)
-    {
-        var option = KafkaProperties.AddOption(command);
-        option.Aliases.Add("--command-config");
-        return option;
     }
 
     private static async Task AddUsersAsync(IKafkaAdmin admin, UserImporter users, CancellationToken cancellationToken)
