@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.CommandLine;
 using System.Text.Json;
 using GitOpsKafka.Adapters.AuditCheckpoints;
@@ -28,11 +29,11 @@ internal sealed class CheckpointOptions(Command command, CliServices services)
     {
         IReadOnlyCollection<AuditPublicKey>? keys = null;
         if (_publicKey.Value is { } keyFile)
-            keys = await ReadKeysAsync(services.FullPath(keyFile), cancellationToken);
+            keys = ReadKeys(services.FullPath(keyFile));
 
         if (_checkpoint.Value is { } file)
         {
-            var signed = await ReadCheckpointAsync(services.FullPath(file), cancellationToken);
+            var signed = ReadCheckpoint(services.FullPath(file));
             return new CheckpointEvidence(signed, null)
             {
                 PinnedKeys = keys,
@@ -49,26 +50,24 @@ internal sealed class CheckpointOptions(Command command, CliServices services)
         return null;
     }
 
-    private static async Task<IReadOnlyCollection<AuditPublicKey>> ReadKeysAsync(
-        string path,
-        CancellationToken cancellationToken
-    )
+    /// <param name="flag">The flag that names the file.</param>
+    /// <exception cref="CommandException">The file does not exist.</exception>
+    public static string ReadFile(string flag, string path) =>
+        File.Exists(path) ? File.ReadAllText(path) : throw new CommandException($"{flag} {path}: no such file");
+
+    private static ImmutableArray<AuditPublicKey> ReadKeys(string path)
     {
-        if (!File.Exists(path))
-            throw new CommandException($"--public-key {path}: no such file");
-        var keys = AuditPublicKey.ParseAll(await File.ReadAllTextAsync(path, cancellationToken));
+        var keys = AuditPublicKey.ParseAll(ReadFile("--public-key", path));
         if (keys.IsEmpty)
             throw new CommandException($"--public-key {path}: expected an ECDSA key that starts with BEGIN PUBLIC KEY");
         return keys;
     }
 
-    private static async Task<SignedCheckpoint> ReadCheckpointAsync(string path, CancellationToken cancellationToken)
+    private static SignedCheckpoint ReadCheckpoint(string path)
     {
-        if (!File.Exists(path))
-            throw new CommandException($"--checkpoint {path}: no such file");
         try
         {
-            var json = JsonElement.Parse(await File.ReadAllTextAsync(path, cancellationToken));
+            var json = JsonElement.Parse(ReadFile("--checkpoint", path));
             return SignedCheckpoint.Read(KubeObject.Of(ResourceType.ConfigMaps, json));
         }
         catch (Exception failure) when (failure is JsonException or FormatException)

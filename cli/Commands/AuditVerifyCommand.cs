@@ -51,9 +51,7 @@ internal sealed class AuditVerifyCommand(Command command, CliServices services, 
 
     public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var savedHeads = _heads.Value is { } file
-            ? await ReadHeadsAsync(services.FullPath(file), cancellationToken)
-            : [];
+        var savedHeads = _heads.Value is { } file ? ReadHeads(services.FullPath(file)) : [];
         using var auditLog = await _log.OpenAsync(cancellationToken);
         var evidence = await _checkpoint.ReadAsync(auditLog, cancellationToken);
         var console = services.Console;
@@ -90,21 +88,12 @@ internal sealed class AuditVerifyCommand(Command command, CliServices services, 
         return anchor.Exists ? ExitCode.Success : ExitCode.NotAnchored;
     }
 
-    private static async Task<IReadOnlyCollection<ChainHead>> ReadHeadsAsync(
-        string path,
-        CancellationToken cancellationToken
-    )
+    private static List<ChainHead> ReadHeads(string path)
     {
-        if (!File.Exists(path))
-            throw new CommandException($"--heads {path}: no such file");
         try
         {
-            await using var file = File.OpenRead(path);
-            var report = await JsonSerializer.DeserializeAsync<VerificationDocument.Saved>(
-                file,
-                JsonSerializerOptions.Web,
-                cancellationToken
-            );
+            var text = CheckpointOptions.ReadFile("--heads", path);
+            var report = JsonSerializer.Deserialize<VerificationDocument.Saved>(text, JsonSerializerOptions.Web);
             return [.. report!.Chains.Select(chain => chain.Head)];
         }
         catch (Exception exception)
