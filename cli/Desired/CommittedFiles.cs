@@ -100,7 +100,7 @@ internal sealed class CommittedFiles(
     /// <exception cref="Platform.Ports.DesiredSourceException">The commit lacks one of the folders.</exception>
     public ManifestInput Read(CancellationToken cancellationToken) => Read(paths, cancellationToken);
 
-    /// <summary>Reads the folders that the commit has. A folder that it does not have yet contains no resources.</summary>
+    /// <summary>Reads the folders that the commit has. A missing folder contains no resources yet.</summary>
     public ManifestInput ReadExisting(CancellationToken cancellationToken) =>
         Array.FindAll(paths, Contains) is { Length: > 0 } existing
             ? Read(existing, cancellationToken)
