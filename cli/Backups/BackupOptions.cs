@@ -9,7 +9,7 @@ using GitOpsKafka.Platform.BackupProtocol;
 namespace GitOpsKafka.Cli.Backups;
 
 /// <summary>The flags that locate a backup and give access to it.</summary>
-internal sealed class BackupOptions(Command command)
+internal sealed class BackupOptions(Command command, CliServices services)
 {
     private const string S3Scheme = "s3://";
 
@@ -66,64 +66,59 @@ internal sealed class BackupOptions(Command command)
         "FILE"
     );
 
-    /// <summary>The flag of the commands that call <see cref="OpenForRestoreAsync"/>.</summary>
-    public Option<string?> Journal { get; } =
-        CommonOptions.Text(
+    private Option[] S3Options =>
+        [_endpoint, _region, _virtualHosted, _caFile, _accessKeyId, _secretAccessKey, _serverSideEncryption, _kmsKeyId];
+
+    /// <summary>Adds the flag of the commands that call <see cref="OpenForRestoreAsync"/>.</summary>
+    public static Option<string?> AddJournal(Command command) =>
+        command.AddText(
             "--journal",
             "Keep the journal of the restore in this folder or s3://BUCKET/PREFIX, and write nothing to the backup. "
                 + "A bucket uses the same S3 flags as the backup.",
             "LOCATION"
         );
 
-    /// <summary>The flag of the command that calls <see cref="OpenOrCreateAsync"/>.</summary>
-    public Option<string?> To { get; } =
-        CommonOptions.Text(
-            "--to",
-            "The location to write to: s3://BUCKET/PREFIX, or an existing folder. Required.",
-            "LOCATION"
-        );
-
-    private Option[] S3Options =>
-        [_endpoint, _region, _virtualHosted, _caFile, _accessKeyId, _secretAccessKey, _serverSideEncryption, _kmsKeyId];
-
     /// <exception cref="CommandException">The flags are invalid.</exception>
     /// <exception cref="BackupException">The location has no backup that this release and key can read.</exception>
-    public async Task<OpenBackup> OpenAsync(
-        ParseResult parsed,
-        CliServices services,
-        CancellationToken cancellationToken
-    )
-    {
-        var location = ReadLocation(_from, parsed, services);
-        var key = EncryptionKey.Load(ReadPath(_encryptionKey, parsed, services));
-        var store = ObjectStores.Open(location, services.Time);
-        try
-        {
-            return new OpenBackup(await BackupRepository.OpenAsync(store, key, cancellationToken));
-        }
-        catch
-        {
-            store.Dispose();
-            throw;
-        }
-    }
+    public Task<OpenBackup> OpenAsync(CancellationToken cancellationToken) =>
+        OpenStoresAsync(_from, journalLocation: null, (store, _, key) =>
+            BackupRepository.OpenAsync(store, key, cancellationToken)
+        );
 
     /// <summary>Opens the backup together with the journals of its restores.</summary>
     /// <inheritdoc cref="OpenAsync"/>
-    public async Task<OpenBackup> OpenForRestoreAsync(
-        ParseResult parsed,
-        CliServices services,
-        CancellationToken cancellationToken
+    public Task<OpenBackup> OpenForRestoreAsync(string? journalLocation, CancellationToken cancellationToken) =>
+        OpenStoresAsync(_from, journalLocation, (store, journal, key) =>
+            RestoreStore.OpenAsync(store, journal, key, cancellationToken)
+        );
+
+    /// <summary>Opens the backup of an owner for writing, and creates it if the location has none.</summary>
+    /// <inheritdoc cref="OpenAsync"/>
+    public Task<OpenBackup> OpenOrCreateAsync(Option<string?> to, string owner, CancellationToken cancellationToken)
+    {
+        if (_from.Value is not null)
+            throw new CommandException("--from names a backup to read; pass the location to write to in --to");
+        return OpenStoresAsync(to, journalLocation: null, (store, _, key) =>
+            BackupRepository.OpenOrCreateAsync(store, owner, key, services.Time, cancellationToken)
+        );
+    }
+
+    /// <param name="open">Takes the store of the backup, that of the journals, and the encryption key.</param>
+    private async Task<OpenBackup> OpenStoresAsync(
+        Option<string?> flag,
+        string? journalLocation,
+        Func<IObjectStore, IObjectStore?, EncryptionKey?, Task<BackupRepository>> open
     )
     {
-        var key = EncryptionKey.Load(ReadPath(_encryptionKey, parsed, services));
-        var store = ObjectStores.Open(ReadLocation(_from, parsed, services), services.Time);
+        var location = ReadLocation(flag, journalLocation);
+        var key = EncryptionKey.Load(ReadPath(_encryptionKey));
+        var store = ObjectStores.Open(location, services.Time);
         IObjectStore? journal = null;
         try
         {
-            if (parsed.GetValue(Journal) is { } location)
-                journal = ObjectStores.Open(ReadJournal(location, parsed, services), services.Time);
-            return new OpenBackup(await RestoreStore.OpenAsync(store, journal, key, cancellationToken), store, journal);
+            if (journalLocation is not null)
+                journal = ObjectStores.Open(ReadJournal(journalLocation), services.Time);
+            return new OpenBackup(await open(store, journal, key), store, journal);
         }
         catch
         {
@@ -133,36 +128,10 @@ internal sealed class BackupOptions(Command command)
         }
     }
 
-    /// <summary>Opens the backup of an owner for writing, and creates it if the location has none.</summary>
-    /// <inheritdoc cref="OpenAsync"/>
-    public async Task<OpenBackup> OpenOrCreateAsync(
-        string owner,
-        ParseResult parsed,
-        CliServices services,
-        CancellationToken cancellationToken
-    )
-    {
-        if (parsed.GetValue(_from) is not null)
-            throw new CommandException("--from names a backup to read; pass the location to write to in --to");
-        var key = EncryptionKey.Load(ReadPath(_encryptionKey, parsed, services));
-        var store = ObjectStores.Open(ReadLocation(To, parsed, services), services.Time);
-        try
-        {
-            return new OpenBackup(
-                await BackupRepository.OpenOrCreateAsync(store, owner, key, services.Time, cancellationToken)
-            );
-        }
-        catch
-        {
-            store.Dispose();
-            throw;
-        }
-    }
-
     // The message omits the value, because a user may have passed the secret itself instead of its file.
-    private static string? ReadPath(Option<string?> option, ParseResult parsed, CliServices services)
+    private string? ReadPath(Option<string?> option)
     {
-        if (parsed.GetValue(option) is not { } value)
+        if (option.Value is not { } value)
             return null;
         var path = services.FullPath(value);
         return File.Exists(path)
@@ -170,24 +139,20 @@ internal sealed class BackupOptions(Command command)
             : throw new CommandException($"{option.Name}: no such file; pass the path of a file");
     }
 
-    private StorageLocation ReadLocation(Option<string?> flag, ParseResult parsed, CliServices services)
+    private StorageLocation ReadLocation(Option<string?> flag, string? journalLocation)
     {
-        if (parsed.GetValue(flag) is not { Length: > 0 } location)
+        if (flag.Value is not { Length: > 0 } location)
             throw new CommandException(
                 $"no backup is specified; pass {flag.Name} s3://BUCKET/PREFIX or {flag.Name} FOLDER"
             );
         if (location.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase))
-            return new StorageLocation { S3 = ReadS3(flag, location[S3Scheme.Length..], parsed, services) };
+            return new StorageLocation { S3 = ReadS3(flag.Name, location[S3Scheme.Length..]) };
         if (location.Contains("://", StringComparison.Ordinal))
             throw new CommandException(
                 $"{flag.Name}: expected s3://BUCKET/PREFIX or a folder; pass a server's URL in --endpoint"
             );
-        var hasJournalBucket =
-            parsed.GetValue(Journal)?.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase) == true;
-        if (
-            !hasJournalBucket
-            && Array.Find(S3Options, option => parsed.GetResult(option) is { Implicit: false }) is { } unused
-        )
+        var hasJournalBucket = journalLocation?.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase) == true;
+        if (!hasJournalBucket && Array.Find(S3Options, option => option.IsSet) is { } unused)
             throw new CommandException($"{unused.Name} needs a bucket; pass {flag.Name} s3://BUCKET/PREFIX");
 
         var folder = services.FullPath(location);
@@ -196,10 +161,10 @@ internal sealed class BackupOptions(Command command)
             : throw new CommandException($"{flag.Name} {folder}: no such folder");
     }
 
-    private StorageLocation ReadJournal(string location, ParseResult parsed, CliServices services)
+    private StorageLocation ReadJournal(string location)
     {
         if (location.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase))
-            return new StorageLocation { S3 = ReadS3(Journal, location[S3Scheme.Length..], parsed, services) };
+            return new StorageLocation { S3 = ReadS3("--journal", location[S3Scheme.Length..]) };
         if (location.Length == 0 || location.Contains("://", StringComparison.Ordinal))
             throw new CommandException("--journal: expected s3://BUCKET/PREFIX or a folder");
 
@@ -210,13 +175,13 @@ internal sealed class BackupOptions(Command command)
             : throw new CommandException($"--journal {folder}: no such folder; create it first");
     }
 
-    private S3Location ReadS3(Option flag, string bucketAndPrefix, ParseResult parsed, CliServices services)
+    private S3Location ReadS3(string flag, string bucketAndPrefix)
     {
         var parts = bucketAndPrefix.Split('/', 2);
         var hasCredentials = parts[0].Contains(':', StringComparison.Ordinal);
         if (parts[0].Length == 0 || hasCredentials || parts[0].Contains('@', StringComparison.Ordinal))
-            throw new CommandException($"{flag.Name}: expected s3://BUCKET/PREFIX, without a server or credentials");
-        if (parsed.GetValue(_serverSideEncryption) == "AES256" && parsed.GetValue(_kmsKeyId) is not null)
+            throw new CommandException($"{flag}: expected s3://BUCKET/PREFIX, without a server or credentials");
+        if (_serverSideEncryption.Value == "AES256" && _kmsKeyId.Value is not null)
             throw new CommandException(
                 "--kms-key-id cannot be used with AES256; pass --server-side-encryption aws:kms"
             );
@@ -224,14 +189,14 @@ internal sealed class BackupOptions(Command command)
         {
             Bucket = parts[0],
             Prefix = parts.ElementAtOrDefault(1) ?? "",
-            Endpoint = parsed.GetValue(_endpoint),
-            Region = parsed.GetValue(_region),
-            ForcePathStyle = parsed.GetValue(_virtualHosted) ? false : null,
-            ServerSideEncryption = parsed.GetValue(_serverSideEncryption),
-            KmsKeyId = parsed.GetValue(_kmsKeyId),
-            CaFile = ReadPath(_caFile, parsed, services),
-            AccessKeyIdFile = ReadPath(_accessKeyId, parsed, services),
-            SecretAccessKeyFile = ReadPath(_secretAccessKey, parsed, services),
+            Endpoint = _endpoint.Value,
+            Region = _region.Value,
+            ForcePathStyle = _virtualHosted.Value ? false : null,
+            ServerSideEncryption = _serverSideEncryption.Value,
+            KmsKeyId = _kmsKeyId.Value,
+            CaFile = ReadPath(_caFile),
+            AccessKeyIdFile = ReadPath(_accessKeyId),
+            SecretAccessKeyFile = ReadPath(_secretAccessKey),
         };
     }
 }

@@ -11,26 +11,8 @@ internal sealed class CreateOptions(Command command)
     /// <summary>The length of a round, which is also the most work that an interruption loses.</summary>
     private static readonly TimeSpan RoundDuration = TimeSpan.FromSeconds(30);
 
-    private readonly Option<string[]> _includeTopics = command.AddOption<string[]>(
-        "--include-topic",
-        "Include only these topics. An asterisk (*) matches any text. Can be repeated.",
-        "PATTERN"
-    );
-    private readonly Option<string[]> _excludeTopics = command.AddOption<string[]>(
-        "--exclude-topic",
-        "Exclude these topics. Can be repeated.",
-        "PATTERN"
-    );
-    private readonly Option<string[]> _includeGroups = command.AddOption<string[]>(
-        "--include-group",
-        "Include only these groups. Can be repeated.",
-        "PATTERN"
-    );
-    private readonly Option<string[]> _excludeGroups = command.AddOption<string[]>(
-        "--exclude-group",
-        "Exclude these groups. Can be repeated.",
-        "PATTERN"
-    );
+    private readonly SelectionOptions _topics = new(command, "topic");
+    private readonly SelectionOptions _groups = new(command, "group");
     private readonly Option<string[]> _schemaTopics = command.AddOption<string[]>(
         "--schema-topic",
         "The topic of a schema registry, which is always copied and is restored first. Can be repeated.",
@@ -67,33 +49,24 @@ internal sealed class CreateOptions(Command command)
 
     /// <summary>Returns the settings, with an empty owner.</summary>
     /// <exception cref="CommandException">A flag is invalid.</exception>
-    public BackupSettings Read(ParseResult parsed)
-    {
-        return new BackupSettings
+    public BackupSettings Read() =>
+        new()
         {
             Owner = "",
-            Topics = new NameSelection { Include = Split(_includeTopics), Exclude = Split(_excludeTopics) },
-            Groups = new NameSelection
-            {
-                Include = parsed.GetValue(_includeGroups) ?? [],
-                Exclude = parsed.GetValue(_excludeGroups) ?? [],
-            },
-            SchemaTopics = Split(_schemaTopics),
+            Topics = _topics.Read(),
+            Groups = _groups.Read(),
+            SchemaTopics = SelectionOptions.Split(_schemaTopics.Values),
             Interval = RoundDuration,
-            Retention = ReadDuration(_retention, parsed),
-            Compress = parsed.GetValue(_compression) != "none",
-            MaxBytesPerSecond = parsed.GetValue(_rate) is { } rate ? RestoreOptions.ParseRate(rate) : null,
+            Retention = ReadDuration(_retention),
+            Compress = _compression.Value != "none",
+            MaxBytesPerSecond = _rate.Value is { } rate ? RestoreOptions.ParseRate(rate) : null,
         };
 
-        string[] Split(Option<string[]> option) =>
-            [.. (parsed.GetValue(option) ?? []).SelectMany(value => value.Split(','))];
-    }
+    public TimeSpan ReadTimeout() => ReadDuration(_timeout) ?? TimeSpan.FromMinutes(2);
 
-    public TimeSpan ReadTimeout(ParseResult parsed) => ReadDuration(_timeout, parsed) ?? TimeSpan.FromMinutes(2);
-
-    public string? ReadCommit(ParseResult parsed)
+    public string? ReadCommit()
     {
-        if (parsed.GetValue(_commit) is not { } commit)
+        if (_commit.Value is not { } commit)
             return null;
         return commit.Length is >= 7 and <= 64 && commit.All(char.IsAsciiHexDigit)
             ? commit.ToLowerInvariant()
@@ -102,9 +75,9 @@ internal sealed class CreateOptions(Command command)
             );
     }
 
-    private static TimeSpan? ReadDuration(Option<string?> option, ParseResult parsed)
+    private static TimeSpan? ReadDuration(Option<string?> option)
     {
-        if (parsed.GetValue(option) is not { } text)
+        if (option.Value is not { } text)
             return null;
         return DurationText.TryParse(text) is { Ticks: > 0 } duration
             ? duration

@@ -1,4 +1,4 @@
-using System.Collections.Immutable;
+using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Rules;
@@ -9,23 +9,27 @@ namespace GitOpsKafka.Cli.Backups;
 /// <summary>Formats the plan, the progress and the result of a restore as text. Pure.</summary>
 internal static class RestoreLines
 {
-    public static IEnumerable<StyledLine> Topics(RestorePlanDocument plan) =>
-        new TextTable(
-            "Topic",
-            "Target",
-            "Checkpoint",
-            "Partitions",
-            "Records",
-            "Size",
-            "Expiring",
-            "Gaps",
-            "Groups"
-        ).Lines([.. plan.Topics.Select(Row)]);
+    public static IEnumerable<StyledLine> Topics(RestorePlan plan) =>
+        TextTable.Of(
+            plan.Topics.Select(RestoredTopicDocument.Of),
+            ("Topic", topic => topic.Name),
+            ("Target", topic => topic.Target),
+            ("Checkpoint", topic => $"{topic.Checkpoint}"),
+            ("Partitions", topic => $"{topic.Partitions}"),
+            ("Records", topic => $"{topic.Records}"),
+            ("Size", topic => BackupLines.Size(topic.Bytes)),
+            ("Expiring", topic => new StyledText(
+                $"{topic.ExpiringRecords}",
+                topic.ExpiringRecords > 0 ? Tone.Warning : Tone.Plain
+            )),
+            ("Gaps", topic => new StyledText($"{topic.Gaps.Count}", topic.Gaps.Count > 0 ? Tone.Warning : Tone.Plain)),
+            ("Groups", topic => $"{topic.Groups.Count}")
+        );
 
-    public static string Summary(RestorePlanDocument plan)
+    public static string Summary(RestorePlan plan)
     {
-        var acls = plan.Acls > 0 ? $", {Print.Count(plan.Acls, "ACL")}" : "";
-        var quotas = plan.Quotas > 0 ? $", {Print.Count(plan.Quotas, "quota")}" : "";
+        var acls = plan.Acls.Count > 0 ? $", {Print.Count(plan.Acls.Count, "ACL")}" : "";
+        var quotas = plan.Quotas.Count > 0 ? $", {Print.Count(plan.Quotas.Count, "quota")}" : "";
         return $"would restore {Amounts(plan.Topics.Count, plan.Records, plan.Bytes, plan.Groups.Count)}{acls}{quotas}";
     }
 
@@ -55,17 +59,4 @@ internal static class RestoreLines
     private static string Amounts(int topics, long records, long bytes, int groups) =>
         $"{Print.Count(topics, "topic")}, {records} {(records == 1 ? "record" : "records")} "
         + $"({BackupLines.Size(bytes)}), {Print.Count(groups, "group")}";
-
-    private static ImmutableArray<StyledText> Row(RestoredTopicDocument topic) =>
-        [
-            topic.Name,
-            topic.Target,
-            $"{topic.Checkpoint}",
-            $"{topic.Partitions}",
-            $"{topic.Records}",
-            BackupLines.Size(topic.Bytes),
-            new StyledText($"{topic.ExpiringRecords}", topic.ExpiringRecords > 0 ? Tone.Warning : Tone.Plain),
-            new StyledText($"{topic.Gaps.Count}", topic.Gaps.Count > 0 ? Tone.Warning : Tone.Plain),
-            $"{topic.Groups.Count}",
-        ];
 }

@@ -12,16 +12,7 @@ internal sealed class RestoreOptions(Command command)
 {
     private const string RemoveMembers = "remove-members";
 
-    private readonly Option<string[]> _includeTopics = command.AddOption<string[]>(
-        "--include-topic",
-        "Include only these topics. An asterisk (*) matches any text. Can be repeated.",
-        "PATTERN"
-    );
-    private readonly Option<string[]> _excludeTopics = command.AddOption<string[]>(
-        "--exclude-topic",
-        "Exclude these topics. Can be repeated.",
-        "PATTERN"
-    );
+    private readonly SelectionOptions _topics = new(command, "topic");
     private readonly Option<string[]> _rename = command.AddOption<string[]>(
         "--rename",
         "Restore a topic under another name. Both names can have one asterisk (*). Can be repeated.",
@@ -42,16 +33,7 @@ internal sealed class RestoreOptions(Command command)
         "Restore the last checkpoint that was taken while this Git commit was active.",
         "SHA"
     );
-    private readonly Option<string[]> _includeGroups = command.AddOption<string[]>(
-        "--include-group",
-        "Include only these groups. Can be repeated.",
-        "PATTERN"
-    );
-    private readonly Option<string[]> _excludeGroups = command.AddOption<string[]>(
-        "--exclude-group",
-        "Exclude these groups. Can be repeated.",
-        "PATTERN"
-    );
+    private readonly SelectionOptions _groups = new(command, "group");
     private readonly Option<string> _activeGroups = command.AddChoice(
         "--active-groups",
         "Whether to wait for a consumer group that has members, or to remove them.",
@@ -91,43 +73,32 @@ internal sealed class RestoreOptions(Command command)
         command.AddText("--id", $"The ID of the restore. {note}", "ID");
 
     /// <exception cref="CommandException">The flag is missing.</exception>
-    public static string ReadRequiredId(Option<string?> option, ParseResult parsed)
+    public static string ReadRequiredId(Option<string?> option)
     {
-        var id = parsed.GetValue(option) ?? throw new CommandException("no restore is specified; pass --id");
+        var id = option.Value ?? throw new CommandException("no restore is specified; pass --id");
         RestoreIds.Check(id);
         return id;
     }
 
     /// <summary>Returns the settings. Their id is empty unless the flag gives one.</summary>
     /// <exception cref="CommandException">A flag is invalid.</exception>
-    public RestoreSettings Read(ParseResult parsed)
-    {
-        return new RestoreSettings
+    public RestoreSettings Read() =>
+        new()
         {
-            Id = parsed.GetValue(_id) is null ? "" : ReadRequiredId(_id, parsed),
-            Point = ReadPoint(parsed),
-            Topics = new NameSelection { Include = Split(_includeTopics), Exclude = Split(_excludeTopics) },
-            Rename = [.. Split(_rename).Select(ParseRename)],
-            Groups = new NameSelection
-            {
-                Include = parsed.GetValue(_includeGroups) ?? [],
-                Exclude = parsed.GetValue(_excludeGroups) ?? [],
-            },
-            ActiveGroups =
-                parsed.GetValue(_activeGroups) == RemoveMembers ? ActiveGroups.RemoveMembers : ActiveGroups.Wait,
-            Acls = parsed.GetValue(_acls),
-            Quotas = parsed.GetValue(_quotas),
-            Schemas = !parsed.GetValue(_noSchemas),
-            Fence = !parsed.GetValue(_noFence),
-            AcceptRecordLoss = parsed.GetValue(_acceptLoss),
-            Compression = parsed.GetValue(_compression),
-            MaxBytesPerSecond = parsed.GetValue(_rate) is { } rate ? ParseRate(rate) : null,
+            Id = _id.Value is null ? "" : ReadRequiredId(_id),
+            Point = ReadPoint(),
+            Topics = _topics.Read(),
+            Rename = [.. SelectionOptions.Split(_rename.Values).Select(ParseRename)],
+            Groups = _groups.Read(),
+            ActiveGroups = _activeGroups.Value == RemoveMembers ? ActiveGroups.RemoveMembers : ActiveGroups.Wait,
+            Acls = _acls.Value,
+            Quotas = _quotas.Value,
+            Schemas = !_noSchemas.Value,
+            Fence = !_noFence.Value,
+            AcceptRecordLoss = _acceptLoss.Value,
+            Compression = _compression.Value,
+            MaxBytesPerSecond = _rate.Value is { } rate ? ParseRate(rate) : null,
         };
-
-        // A topic name has no comma, but a group name can.
-        string[] Split(Option<string[]> option) =>
-            [.. (parsed.GetValue(option) ?? []).SelectMany(value => value.Split(','))];
-    }
 
     private static TopicRename ParseRename(string text) =>
         text.Split('=') is [{ Length: > 0 } from, { Length: > 0 } to]
@@ -145,15 +116,15 @@ internal sealed class RestoreOptions(Command command)
             ? time
             : throw new CommandException($"--at-time {text}: expected a timestamp such as 2026-03-01T12:00:00Z");
 
-    private RestorePoint ReadPoint(ParseResult parsed)
+    private RestorePoint ReadPoint()
     {
-        if (new Option[] { _time, _checkpoint, _commit }.Count(option => parsed.GetResult(option) is not null) > 1)
+        if (new Option[] { _time, _checkpoint, _commit }.Count(option => option.IsSet) > 1)
             throw new CommandException("pass only one of --at-time, --at-checkpoint and --at-commit");
         return new RestorePoint
         {
-            Time = parsed.GetValue(_time) is { } time ? ParseTime(time) : null,
-            Checkpoint = parsed.GetValue(_checkpoint),
-            Commit = parsed.GetValue(_commit),
+            Time = _time.Value is { } time ? ParseTime(time) : null,
+            Checkpoint = _checkpoint.Value,
+            Commit = _commit.Value,
         };
     }
 }

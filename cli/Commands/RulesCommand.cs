@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.CommandLine;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Rules;
@@ -8,9 +7,11 @@ namespace GitOpsKafka.Cli.Commands;
 /// <summary>
 /// <c>gitopskafka rules</c> lists the rules that the webhook, the reconciler and <c>validate</c> check.
 /// </summary>
-internal static class RulesCommand
+internal sealed class RulesCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "rules",
+        "List the validation rules, or explain one rule.",
         """
         # List all rules
         gitopskafka rules
@@ -25,40 +26,35 @@ internal static class RulesCommand
         """
     );
 
-    public static Command Create(CliServices services)
-    {
-        var command = new DocumentedCommand("rules", "List the validation rules, or explain one rule.", Help);
-        var id = command.AddOptionalArgument("ID", "The id of a rule, such as KT-08.");
-        id.CompletionSources.Add(_ => RuleCatalog.All.Select(rule => rule.Id).Distinct(StringComparer.Ordinal));
-        var output = command.AddOutput("table", "json", "yaml");
-        command.SetAction(parsed => Run(services.Console, parsed.GetValue(id), parsed.GetRequiredValue(output)));
-        return command;
-    }
+    private readonly Argument<string?> _id = command
+        .AddOptionalArgument("ID", "The id of a rule, such as KT-08.")
+        .WithCompletions(() => RuleCatalog.All.Select(rule => rule.Id).Distinct(StringComparer.Ordinal));
+    private readonly Option<string> _output = command.AddOutput("table", "json", "yaml");
 
-    private static int Run(CliConsole console, string? id, string format)
+    public Task<int> RunAsync(CancellationToken cancellationToken) => Task.FromResult(Run(_id.Value));
+
+    private int Run(string? id)
     {
         var rules = RuleCatalog
             .All.Where(rule => id is null || rule.Id.Equals(id, StringComparison.OrdinalIgnoreCase))
             .ToList();
         if (rules.Count == 0)
-            return console.Fail($"rule {id} not found; run 'gitopskafka rules' to list the rules");
+            return services.Console.Fail($"rule {id} not found; run 'gitopskafka rules' to list the rules");
 
-        console.WriteResult(format, rules, () => id is null ? Table(rules) : rules.SelectMany(Explain));
+        services.Console.WriteResult(_output.Value, rules, () => id is null ? Table(rules) : rules.SelectMany(Explain));
         return ExitCode.Success;
     }
 
     private static IEnumerable<StyledLine> Table(IReadOnlyCollection<RuleInfo> rules) =>
-        new TextTable("Id", "Severity", "Tier", "Kinds", "When", "Title").Lines([.. rules.Select(Row)]);
-
-    private static ImmutableArray<StyledText> Row(RuleInfo rule) =>
-        [
-            rule.Id,
-            new StyledText(SeverityName(rule.Severity), ToneOf(rule.Severity)),
-            $"{rule.Tier}".ToLowerInvariant(),
-            string.Join(',', rule.Kinds),
-            rule.Kinds.IsEmpty ? "" : DescribeMoment(rule.Moment),
-            rule.Title,
-        ];
+        TextTable.Of(
+            rules,
+            ("Id", rule => rule.Id),
+            ("Severity", rule => new StyledText(SeverityName(rule.Severity), ToneOf(rule.Severity))),
+            ("Tier", rule => $"{rule.Tier}".ToLowerInvariant()),
+            ("Kinds", rule => string.Join(',', rule.Kinds)),
+            ("When", rule => rule.Kinds.IsEmpty ? "" : DescribeMoment(rule.Moment)),
+            ("Title", rule => rule.Title)
+        );
 
     private static IEnumerable<StyledLine> Explain(RuleInfo rule) =>
         [

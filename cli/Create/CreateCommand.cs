@@ -26,9 +26,7 @@ internal static class CreateCommand
 
     public static Command Create(CliServices services) =>
         new DocumentedCommand(
-            "create",
-            "Write or edit the manifest of a topic, a user or its access.",
-            new(Overview, ExitCodes)
+            new("create", "Write or edit the manifest of a topic, a user or its access.", Overview, ExitCodes)
         )
         {
             CreateTopic(services),
@@ -46,9 +44,7 @@ internal static class CreateCommand
             gitopskafka create topic shop.orders --retention 14d
             """;
         var command = new DocumentedCommand(
-            "topic",
-            "Write the manifest of a topic, or change the given values in it.",
-            new(Examples, ExitCodes)
+            new("topic", "Write the manifest of a topic, or change the given values in it.", Examples, ExitCodes)
         );
         var name = command.AddArgument("NAME", "The name of the topic in Kafka.");
         var partitions = command.AddOption<int?>("--partitions", "The number of partitions.", "N");
@@ -65,27 +61,27 @@ internal static class CreateCommand
             "Topic configuration. Milliseconds and bytes can have a unit.",
             "KEY=VALUE"
         );
-        var common = new ManifestOptions(command);
+        var common = new ManifestOptions(command, services);
         command.SetAction(
-            (parsed, cancellationToken) =>
+            (_, cancellationToken) =>
             {
                 var settings = new TopicSettings();
-                settings.AddConfig(config.Name, ManifestOptions.ReadPairs(parsed, config));
-                settings.AddRetention(retention.Name, parsed.GetValue(retention));
-                settings.AddRetentionBytes(retentionBytes.Name, parsed.GetValue(retentionBytes));
+                settings.AddConfig(config.Name, ManifestOptions.ReadPairs(config));
+                settings.AddRetention(retention.Name, retention.Value);
+                settings.AddRetentionBytes(retentionBytes.Name, retentionBytes.Value);
                 if (settings.Errors is [var error, ..])
                     throw new CommandException(error);
 
-                var topic = new TopicTemplate(parsed.GetRequiredValue(name))
+                var topic = new TopicTemplate(name.Value)
                 {
-                    Partitions = parsed.GetValue(partitions),
-                    ReplicationFactor = parsed.GetValue(factor),
+                    Partitions = partitions.Value,
+                    ReplicationFactor = factor.Value,
                     Config = settings.Config,
                 };
                 var edit = new ManifestEdit(KafkaTopic.KindName, topic.Name, topic.ToManifest, (_, _) =>
                     new(topic.ToSpec(), [])
                 );
-                return new CreateHandler(services, common.Read(parsed, services)).RunAsync(edit, cancellationToken);
+                return new CreateHandler(services, common.Read()).RunAsync(edit, cancellationToken);
             }
         );
         return command;
@@ -101,9 +97,7 @@ internal static class CreateCommand
             gitopskafka create user shop-web --authentication mtls --role producer --topic shop.orders
             """;
         var command = new DocumentedCommand(
-            "user",
-            "Write the manifest of a user, or add a role to it.",
-            new(Examples, ExitCodes)
+            new("user", "Write the manifest of a user, or add a role to it.", Examples, ExitCodes)
         );
         var name = command.AddArgument("NAME", "The name of the user in Kafka.");
         var authentication = command
@@ -114,23 +108,23 @@ internal static class CreateCommand
             )
             .AcceptOnlyFromAmong("scram-sha-512", "mtls");
         var role = new RoleOptions(command);
-        var common = new ManifestOptions(command);
+        var common = new ManifestOptions(command, services);
         command.SetAction(
-            (parsed, cancellationToken) =>
+            (_, cancellationToken) =>
             {
-                var type = parsed.GetValue(authentication);
-                var user = new UserTemplate(parsed.GetRequiredValue(name))
+                var type = authentication.Value;
+                var user = new UserTemplate(name.Value)
                 {
                     Authentication =
                         type is null ? null
                         : type == "mtls" ? ListenerAuthenticationType.Mtls
                         : ListenerAuthenticationType.ScramSha512,
-                    Access = role.Read(parsed),
+                    Access = role.Read(),
                 };
                 var edit = new ManifestEdit(KafkaUser.KindName, user.Name, user.ToManifest, (existing, cluster) =>
                     PatchUser(existing, cluster, user.Access, type)
                 );
-                return new CreateHandler(services, common.Read(parsed, services)).RunAsync(edit, cancellationToken);
+                return new CreateHandler(services, common.Read()).RunAsync(edit, cancellationToken);
             }
         );
         return command;
@@ -146,25 +140,20 @@ internal static class CreateCommand
             gitopskafka create access shop-sums --role streams --group shop.sums --topic shop.in --output-topic shop.out
             """;
         var command = new DocumentedCommand(
-            "access",
-            "Add the ACLs of a role to the manifest of a user.",
-            new(Examples, ExitCodes)
+            new("access", "Add the ACLs of a role to the manifest of a user.", Examples, ExitCodes)
         );
         var name = command.AddArgument("USER", "The name of a user whose manifest exists.");
         var role = new RoleOptions(command);
-        var common = new ManifestOptions(command);
+        var common = new ManifestOptions(command, services);
         command.SetAction(
-            (parsed, cancellationToken) =>
+            (_, cancellationToken) =>
             {
-                var access = role.Read(parsed)
+                var access = role.Read()
                     ?? throw new CommandException("--role is required: producer, consumer or streams");
-                var edit = new ManifestEdit(
-                    KafkaUser.KindName,
-                    parsed.GetRequiredValue(name),
-                    null,
-                    (existing, cluster) => PatchUser(existing, cluster, access, null)
+                var edit = new ManifestEdit(KafkaUser.KindName, name.Value, null, (existing, cluster) =>
+                    PatchUser(existing, cluster, access, null)
                 );
-                return new CreateHandler(services, common.Read(parsed, services)).RunAsync(edit, cancellationToken);
+                return new CreateHandler(services, common.Read()).RunAsync(edit, cancellationToken);
             }
         );
         return command;

@@ -6,9 +6,11 @@ using GitOpsKafka.Import.Writing;
 namespace GitOpsKafka.Cli.Import;
 
 /// <summary><c>gitopskafka import</c> writes manifests for something that already exists.</summary>
-internal sealed class ImportCommand(Command command, CliServices services)
+internal sealed class ImportCommand(Command command, CliServices services) : ICommandAction
 {
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "import",
+        "Write manifests for an existing Kafka cluster. The command changes nothing in the cluster.",
         """
         # Import a cluster with the client properties that Kafka's tools use
         gitopskafka import kafka --bootstrap-servers kafka.example.com:9093 --command-config client.properties
@@ -42,43 +44,25 @@ internal sealed class ImportCommand(Command command, CliServices services)
         "Print what would change, and change nothing."
     );
     private readonly Option<string> _output = command.AddOutput("text", "json", "yaml");
-    private readonly Dictionary<Option, IImportSource> _owners = [];
+    private readonly Dictionary<Option, IImportSource> _owners = AddSources(
+        command,
+        () => new KafkaSource(command, services),
+        () => new StrimziSource(command, services)
+    );
 
-    public static Command Create(CliServices services)
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand(
-            "import",
-            "Write manifests for an existing Kafka cluster. The command changes nothing in the cluster.",
-            Help
-        );
-        var import = new ImportCommand(command, services);
-        import.AddSource(() => new KafkaSource(command, services));
-        import.AddSource(() => new StrimziSource(command, services));
-        command.SetAction(import.RunAsync);
-        return command;
-    }
-
-    private void AddSource(Func<IImportSource> create)
-    {
-        var count = command.Options.Count;
-        var source = create();
-        foreach (var option in command.Options.Skip(count))
-            _owners[option] = source;
-    }
-
-    private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
-    {
-        var source = SelectSource(parsed);
-        var directory = parsed.GetRequiredValue(_directory);
+        var source = SelectSource();
+        var directory = _directory.Value;
         if (directory is "" or "-" || File.Exists(services.FullPath(directory)))
             throw new CommandException($"\"{directory}\" is not a directory; pass the directory for the manifests");
-        var @namespace = parsed.GetValue(_namespace);
+        var @namespace = _namespace.Value;
         if (@namespace is not null && !ResourceNames.IsValidLabel(@namespace))
             throw new CommandException(
                 $"--namespace {@namespace}: must be at most 63 lowercase letters, digits and '-'"
             );
 
-        var result = await source.ReadAsync(parsed, @namespace, cancellationToken);
+        var result = await source.ReadAsync(@namespace, cancellationToken);
         var namespaces = result.Manifests.Select(manifest => manifest.Namespace).Distinct(StringComparer.Ordinal);
         var onlyNamespace = namespaces.ToList() is [var only] ? only : null;
         var existing = ExistingManifests.Read(services.FullPath(directory), onlyNamespace);
@@ -86,22 +70,37 @@ internal sealed class ImportCommand(Command command, CliServices services)
         if (StreamsTopics.Describe(result.Manifests) is { } note)
             result.Notes.Add(note);
         var files = ManifestRenderer.Render(result.Manifests);
-        if (parsed.GetValue(_overwrite))
+        if (_overwrite.Value)
             existing.CheckCanOverwrite(files.Select(file => file.Path));
-        var isDryRun = parsed.GetValue(_dryRun);
-        var output = new OutputDirectory(services.FullPath(directory), parsed.GetValue(_overwrite), isDryRun);
+        var isDryRun = _dryRun.Value;
+        var output = new OutputDirectory(services.FullPath(directory), _overwrite.Value, isDryRun);
         var report = ImportDocument.Of(result, files, await output.WriteAsync(files, cancellationToken), isDryRun);
 
-        services.Console.WriteResult(parsed.GetRequiredValue(_output), report, () => ImportLines.Of(report, directory));
+        services.Console.WriteResult(_output.Value, report, () => ImportLines.Of(report, directory));
         return report.Complete ? ExitCode.Success : ExitCode.Findings;
     }
 
-    private IImportSource SelectSource(ParseResult parsed)
+    /// <summary>Returns the source that has added each option.</summary>
+    private static Dictionary<Option, IImportSource> AddSources(Command command, params Func<IImportSource>[] sources)
     {
-        var selected = _owners.Values.First(source => source.Name == parsed.GetRequiredValue(_from));
+        var owners = new Dictionary<Option, IImportSource>();
+        foreach (var create in sources)
+        {
+            var count = command.Options.Count;
+            var source = create();
+            foreach (var option in command.Options.Skip(count))
+                owners[option] = source;
+        }
+
+        return owners;
+    }
+
+    private IImportSource SelectSource()
+    {
+        var selected = _owners.Values.First(source => source.Name == _from.Value);
         foreach (var (option, owner) in _owners)
         {
-            if (owner != selected && parsed.GetResult(option) is { Implicit: false })
+            if (owner != selected && option.IsSet)
                 throw new CommandException($"{option.Name} can be used only with --from {owner.Name}");
         }
 

@@ -12,70 +12,52 @@ internal static class ReportOutput
     private const string NotSet = "-";
 
     public static string TeamsAsCsv(IEnumerable<ClusterUsage> clusters) =>
-        Csv.Write(
-            [
-                "cluster",
-                "team",
-                "topics",
-                "partitions",
-                "maxPartitions",
-                "bytes",
-                "reservedBytes",
-                "budgetBytes",
-                "recordsPerSecond",
-                "unusedTopics",
-            ],
+        Csv.Of(
             from usage in clusters
             from team in usage.Teams
-            select new object?[]
-            {
-                usage.Cluster,
-                team.Team,
-                team.Topics,
-                team.Partitions,
-                team.MaxPartitions,
-                team.Bytes,
-                team.ReservedBytes,
-                team.BudgetBytes,
-                team.RecordsPerSecond,
-                team.UnusedTopics,
-            }
+            select (usage.Cluster, Usage: team),
+            ("cluster", row => row.Cluster),
+            ("team", row => row.Usage.Team),
+            ("topics", row => row.Usage.Topics),
+            ("partitions", row => row.Usage.Partitions),
+            ("maxPartitions", row => row.Usage.MaxPartitions),
+            ("bytes", row => row.Usage.Bytes),
+            ("reservedBytes", row => row.Usage.ReservedBytes),
+            ("budgetBytes", row => row.Usage.BudgetBytes),
+            ("recordsPerSecond", row => row.Usage.RecordsPerSecond),
+            ("unusedTopics", row => row.Usage.UnusedTopics)
         );
 
     public static string TopicsAsCsv(IEnumerable<ClusterUsage> clusters) =>
-        Csv.Write(
-            ["cluster", "topic", "team", "owner", "type", "activity", "partitions", "bytes", "recordsPerSecond"],
+        Csv.Of(
             from usage in clusters
             from topic in usage.Topics
-            select new object?[]
-            {
-                usage.Cluster,
-                topic.Topic,
-                topic.Team,
-                topic.Owner,
-                topic.Type,
-                topic.Activity,
-                topic.Partitions,
-                topic.Bytes,
-                topic.RecordsPerSecond,
-            }
+            select (usage.Cluster, Usage: topic),
+            ("cluster", row => row.Cluster),
+            ("topic", row => row.Usage.Topic),
+            ("team", row => row.Usage.Team),
+            ("owner", row => row.Usage.Owner),
+            ("type", row => row.Usage.Type),
+            ("activity", row => row.Usage.Activity),
+            ("partitions", row => row.Usage.Partitions),
+            ("bytes", row => row.Usage.Bytes),
+            ("recordsPerSecond", row => row.Usage.RecordsPerSecond)
         );
 
     /// <param name="listsAllTopics">Whether to list every topic instead of only unused and missing ones.</param>
     public static IEnumerable<StyledLine> Tables(ClusterUsage usage, bool listsAllTopics)
     {
-        var teams = usage.Teams.Select(team =>
-            Row(
-                team.Team,
-                Count(team.Topics),
-                Count(team.Partitions),
-                Count(team.MaxPartitions, NotSet),
-                Bytes(team.Bytes),
-                Bytes(team.ReservedBytes, NotSet),
-                Bytes(team.BudgetBytes, NotSet),
-                Rate(team.RecordsPerSecond),
-                Count(team.UnusedTopics)
-            )
+        var teams = TextTable.Of(
+            usage.Teams,
+            ("team", team => team.Team),
+            ("topics", team => Count(team.Topics)),
+            ("partitions", team => Count(team.Partitions)),
+            ("limit", team => Count(team.MaxPartitions, NotSet)),
+            ("storage", team => Bytes(team.Bytes)),
+            ("reserved", team => Bytes(team.ReservedBytes, NotSet)),
+            ("budget", team => Bytes(team.BudgetBytes, NotSet)),
+            ("records/s", team => Rate(team.RecordsPerSecond)),
+            ("unused", team => Count(team.UnusedTopics))
         );
         var shared = usage
             .Budgets.Where(budget => budget.Team is null)
@@ -92,17 +74,7 @@ internal static class ReportOutput
         return
         [
             StyledLine.Of((usage.Cluster.ToString(), Tone.Strong)),
-            .. new TextTable(
-                "team",
-                "topics",
-                "partitions",
-                "limit",
-                "storage",
-                "reserved",
-                "budget",
-                "records/s",
-                "unused"
-            ).Lines([.. teams]),
+            .. teams,
             .. shared,
             .. topics.Count == 0
                 ? []
@@ -114,15 +86,12 @@ internal static class ReportOutput
 
     private static ImmutableArray<StyledText> RowOf(TopicUsage topic)
     {
-        string[] values =
+        StyledText[] values =
             topic.Activity == TopicUsage.Missing
                 ? [NotSet, NotSet, NotSet]
                 : [Count(topic.Partitions), Bytes(topic.Bytes), Rate(topic.RecordsPerSecond)];
-        return Row([topic.Topic, topic.Team, topic.Owner ?? NotSet, topic.Type, topic.Activity, .. values]);
+        return [topic.Topic, topic.Team, topic.Owner ?? NotSet, topic.Type, topic.Activity, .. values];
     }
-
-    private static ImmutableArray<StyledText> Row(params string[] cells) =>
-        [.. cells.Select(cell => new StyledText(cell, Tone.Plain))];
 
     private static string Count(int? count, string absent = Unknown) =>
         count?.ToString(CultureInfo.InvariantCulture) ?? absent;

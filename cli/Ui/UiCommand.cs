@@ -15,11 +15,13 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Cli.Ui;
 
 /// <summary><c>gitopskafka ui</c> serves the console on loopback, with the permissions of the user's kubeconfig.</summary>
-internal sealed class UiCommand(Command command, CliServices services)
+internal sealed class UiCommand(Command command, CliServices services) : ICommandAction
 {
     private const int DefaultPort = 8492;
 
-    private static readonly HelpSections Help = new(
+    public static readonly CommandHelp Help = new(
+        "ui",
+        "Serve the read-only web console on this machine, with the permissions of your kubeconfig.",
         """
         # Serve the console for the current context
         gitopskafka ui
@@ -42,45 +44,35 @@ internal sealed class UiCommand(Command command, CliServices services)
             + "namespaces that you may read."
     );
 
-    private readonly AuditLogOptions _auditLog = new(command, hasFile: false);
+    private readonly AuditLogOptions _auditLog = new(command, services, hasFile: false);
 
     private readonly ServerAddressOption _addresses = new(command);
 
-    private readonly KubernetesOptions _kubernetes = new(command);
+    private readonly KubernetesOptions _kubernetes = new(command, services);
 
     private readonly PortForwardOption _portForward = new(command);
 
-    public static Command Create(CliServices services)
+    public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var command = new DocumentedCommand(
-            "ui",
-            "Serve the read-only web console on this machine, with the permissions of your kubeconfig.",
-            Help
-        );
-        command.SetAction(new UiCommand(command, services).RunAsync);
-        return command;
-    }
-
-    private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
-    {
-        var port = parsed.GetValue(_port);
+        var port = _port.Value;
         if (port is < 0 or > IPEndPoint.MaxPort)
             throw new CommandException($"--port {port}: expected a number from 0 to 65535");
-        var addresses = _addresses.Read(parsed);
-        using var kubernetes = _kubernetes.Connect(parsed, services);
-        var watches = await new WatchPermissions(kubernetes).FindAsync(parsed.GetValue(_namespace), cancellationToken);
+        var addresses = _addresses.Read();
+        using var kubernetes = _kubernetes.Connect();
+        var watches = await new WatchPermissions(kubernetes).FindAsync(_namespace.Value, cancellationToken);
         foreach (var problem in watches.Problems)
             services.Console.Warn($"{problem.Message} {problem.Remedy}");
 
-        using var forwarder = services.Forwarder(() => kubernetes.Api, _portForward.Read(parsed));
+        using var forwarder = services.Forwarder(() => kubernetes.Api, _portForward.Read());
         var kafka = services.Kafka(kubernetes.Api, new ServerRoutes(addresses, forwarder));
         using var kafkaConnections = kafka as IDisposable;
-        var auditLog = new DiscoveredAuditLog(_auditLog, parsed, services, kubernetes, forwarder);
-        await using var console = await StartAsync(
+        var auditLog = new DiscoveredAuditLog(_auditLog, services, kubernetes, forwarder);
+        await using var console = await LoopbackConsole.StartAsync(
             port,
+            requiresToken: true,
             sources =>
             {
-                AddLogging(sources, parsed.GetValue<bool>(CommonOptions.VerboseName));
+                AddLogging(sources, command.IsVerbose);
                 AddKubernetes(sources, kubernetes.Api, watches);
                 sources.AddSingleton(kafka);
                 sources.AddAuditIndex(_ => auditLog.CreateIndexOptions());
@@ -123,23 +115,4 @@ internal sealed class UiCommand(Command command, CliServices services)
                 .SetMinimumLevel(isVerbose ? LogLevel.Warning : LogLevel.Error)
                 .AddConsole(console => console.LogToStandardErrorThreshold = LogLevel.Trace)
         );
-
-    private static async Task<LoopbackConsole> StartAsync(
-        int port,
-        Action<IServiceCollection> addSources,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            return await LoopbackConsole.StartAsync(port, requiresToken: true, addSources, cancellationToken);
-        }
-        catch (Exception failure) when (failure is IOException or System.Net.Sockets.SocketException)
-        {
-            throw new CommandException(
-                $"cannot listen on port {port}: {failure.GetBaseException().Message}; choose another with --port",
-                failure
-            );
-        }
-    }
 }
