@@ -75,10 +75,8 @@ public sealed class GroupListQuery(LiveResources resources, ConsumerGroups group
     private PagedList<GroupRow> PageOf(Viewer viewer, IEnumerable<GroupRow> rows, ListRequest request)
     {
         var order = request.Sort ?? DefaultOrder;
-        if (!SortKeys.TryGetValue(order.Column, out var key))
-            throw order.UnknownColumn(SortKeys.Keys);
         return request
-            .PageOf(order.WithUnknownLast(rows, key))
+            .PageOf(order.Apply(rows, SortKeys))
             .Map(row => row with { Trend = groups.HistoryOf(viewer, row.Cluster).RecordsOf(row.Id) });
     }
 }

@@ -68,8 +68,6 @@ public sealed class GroupQuery(LiveResources resources, ConsumerGroups groups)
     private static PagedList<GroupPartition> PartitionsOf(GroupLag lag, ListRequest request)
     {
         var order = request.Sort ?? new SortOrder("partition");
-        if (!SortKeys.TryGetValue(order.Column, out var key))
-            throw order.UnknownColumn(SortKeys.Keys);
         var rows =
             from topic in lag.Topics
             from partition in topic.Partitions
@@ -82,7 +80,7 @@ public sealed class GroupQuery(LiveResources resources, ConsumerGroups groups)
                 partition.Seconds,
                 partition.Member?.ClientId
             );
-        return request.PageOf(order.WithUnknownLast(rows, key));
+        return request.PageOf(order.Apply(rows, SortKeys));
     }
 
     private static PagedList<GroupMemberRow>? MembersOf(GroupLag lag, int page)

@@ -6,13 +6,22 @@ public sealed record SortOrder(string Column, bool IsDescending = false)
     public static SortOrder Parse(string text) =>
         text.StartsWith('-') ? new SortOrder(text[1..], IsDescending: true) : new SortOrder(text);
 
-    /// <summary>Sorts the items by a key in the direction of this order. Equal items keep their order.</summary>
-    public IOrderedEnumerable<T> Apply<T, TKey>(IEnumerable<T> items, Func<T, TKey> key) =>
-        IsDescending ? items.OrderByDescending(key) : items.OrderBy(key);
-
-    /// <summary>Creates the error for a column that the list does not have.</summary>
-    public InvalidQueryException UnknownColumn(params IEnumerable<string> columns) =>
-        new($"sort: this list has no column \"{Column}\". Use one of: {string.Join(", ", columns)}.");
+    /// <summary>
+    /// Sorts the items by the key of this column. Those whose key is unknown come last in both directions, and equal
+    /// items keep their order.
+    /// </summary>
+    /// <param name="keys">The sort key of each column of the list.</param>
+    /// <exception cref="InvalidQueryException">The list has no such column.</exception>
+    public List<T> Apply<T>(IEnumerable<T> items, Dictionary<string, Func<T, IComparable?>> keys)
+    {
+        if (!keys.TryGetValue(Column, out var key))
+            throw new InvalidQueryException(
+                $"sort: this list has no column \"{Column}\". Use one of: {string.Join(", ", keys.Keys)}."
+            );
+        var keyed = items.Select(item => (Item: item, Key: key(item))).OrderBy(entry => entry.Key is null);
+        var sorted = IsDescending ? keyed.ThenByDescending(entry => entry.Key) : keyed.ThenBy(entry => entry.Key);
+        return [.. sorted.Select(entry => entry.Item)];
+    }
 
     public override string ToString() => IsDescending ? $"-{Column}" : Column;
 }

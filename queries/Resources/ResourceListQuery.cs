@@ -66,11 +66,10 @@ public abstract class ResourceListQuery<TResource, TColumns>(LiveResources resou
         // The entries are already sorted by namespace and name.
         if (order is null)
             return entries;
-        if (CommonSortKeys.TryGetValue(order.Column, out var commonKey))
-            return order.WithUnknownLast(entries, commonKey);
-        if (!SortKeys.TryGetValue(order.Column, out var key))
-            throw order.UnknownColumn(CommonSortKeys.Keys.Concat(SortKeys.Keys));
-        return order.WithUnknownLast(entries, entry => ColumnsOf(viewer, entry) is { } columns ? key(columns) : null);
+        var keys = new Dictionary<string, Func<ResourceEntry, IComparable?>>(CommonSortKeys);
+        foreach (var (column, key) in SortKeys)
+            keys.TryAdd(column, entry => ColumnsOf(viewer, entry) is { } columns ? key(columns) : null);
+        return order.Apply(entries, keys);
     }
 
     private TColumns? ColumnsOf(Viewer viewer, ResourceEntry entry) =>

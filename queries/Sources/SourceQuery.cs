@@ -30,8 +30,6 @@ public sealed class SourceQuery(ResourceViewQuery views, LiveResources resources
     private SourceDetails Describe(Viewer viewer, GitSource source, ListRequest request, string? kind)
     {
         var order = request.Sort ?? new SortOrder("state");
-        if (!SortKeys.TryGetValue(order.Column, out var key))
-            throw order.UnknownColumn(SortKeys.Keys);
         var label = MetadataKeys.SourceLabelOf(source.Key);
         var managed = ResourceKinds
             .All.SelectMany(definition => resources.List(viewer, definition.Name))
@@ -42,7 +40,7 @@ public sealed class SourceQuery(ResourceViewQuery views, LiveResources resources
             && request.MatchesNamespace(entry.Key.Namespace)
             && request.MatchesSearch(entry.Key.Name)
         );
-        var page = (request with { PageSize = PageSize }).PageOf(order.WithUnknownLast(matching, key));
+        var page = (request with { PageSize = PageSize }).PageOf(order.Apply(matching, SortKeys));
         return new SourceDetails(
             SourceSettings.Of(source.Spec),
             [.. managed.GroupBy(entry => entry.Key.Kind).Select(entries => KindCount.Of(entries.Key, [.. entries]))],
