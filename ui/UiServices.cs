@@ -1,14 +1,19 @@
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Lag;
+using GitOpsKafka.Queries.Groups;
+using GitOpsKafka.Queries.History;
+using GitOpsKafka.Queries.KafkaState;
 using GitOpsKafka.Queries.Live;
+using GitOpsKafka.Queries.Overview;
 using GitOpsKafka.Queries.Resources;
+using GitOpsKafka.Queries.Sla;
 using GitOpsKafka.Ui.Live;
-using GitOpsKafka.Ui.Pages.History;
-using GitOpsKafka.Ui.Pages.Overview;
 using GitOpsKafka.Ui.Pages.Resources;
-using GitOpsKafka.Ui.Pages.SelfService;
 using GitOpsKafka.Ui.Views;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace GitOpsKafka.Ui;
 
@@ -16,7 +21,7 @@ namespace GitOpsKafka.Ui;
 public static class UiServices
 {
     /// <summary>
-    /// Registers the queries of all pages. The host registers a <see cref="TimeProvider"/>, an
+    /// Registers the services that the pages share. The host registers a <see cref="TimeProvider"/>, an
     /// <see cref="IViewerResolver"/> and the data sources, and runs the watch caches. Each
     /// <see cref="Queries.DataSourceProblem"/> that it registers appears at the top of every page.
     /// </summary>
@@ -28,10 +33,17 @@ public static class UiServices
         services.AddSingleton<LiveStream>();
         services.AddSingleton<LiveResources>();
         services.AddSingleton<ViewResponder>();
-        services.AddOverviewPages();
-        services.AddResourcePages();
-        services.AddSelfServicePages();
-        services.AddHistoryPages();
+        services.AddAuditIndex();
+        services.TryAddSingleton<LoopSupervisor>();
+        services.AddHostedService<ResourceLoops>();
+        services.AddSingleton<KafkaStatePoller>();
+        services.AddSingleton<ConsumerLagPoller>();
+        services.AddSingleton<ConsumerGroups>();
+        services.AddSingleton<SlaHistoryCache>();
+        services.AddSingleton<ProcessMonitor>();
+        services.AddSingleton<SlaQuery>();
+        services.AddSingleton<ResourceViewQuery>();
+        services.AddSingleton<AttentionScanner>();
         return services;
     }
 
@@ -42,11 +54,7 @@ public static class UiServices
         StaticAssets.Map(routes);
         var views = routes.MapGroup("");
         views.MapGet(Links.Live, routes.ServiceProvider.GetRequiredService<LiveStream>().RunAsync);
-        views.MapOverviewPages();
-        views.MapResourcePages();
-        views.MapSelfServicePages();
-        views.MapHistoryPages();
-        views.MapNotFound();
+        new ViewRoutes(views).MapAll();
         return views;
     }
 }

@@ -13,12 +13,12 @@ public sealed class BackupQuery(ResourceViewQuery views, LiveResources resources
     private const int MaxRestores = 10;
 
     /// <returns>Null if the backup does not exist or the viewer may not read it.</returns>
-    public ResourceView<BackupDetails>? Backup(Viewer viewer, ResourceKey key) =>
-        views.Run<KafkaBackup, BackupDetails>(viewer, key, (backup, entry) => Describe(viewer, backup, entry));
+    public ResourceView<BackupDetails>? Backup(ViewRequest request) =>
+        views.Run<KafkaBackup, BackupDetails>(request, (backup, entry) => Describe(request.Viewer, backup, entry));
 
     /// <returns>Null if the restore does not exist or the viewer may not read it.</returns>
-    public ResourceView<RestoreDetails>? Restore(Viewer viewer, ResourceKey key) =>
-        views.Run<KafkaRestore, RestoreDetails>(viewer, key, (restore, _) => Describe(restore));
+    public ResourceView<RestoreDetails>? Restore(ViewRequest request) =>
+        views.Run<KafkaRestore, RestoreDetails>(request, (restore, _) => Describe(restore));
 
     private static string? LocationOf(BackupStorage? storage) =>
         storage switch

@@ -25,13 +25,16 @@ public sealed class ClusterQuery(
 {
     private const int MaxMarks = 50;
 
-    /// <param name="key">The namespace and the name select the cluster, whatever its kind.</param>
-    /// <param name="range">The period of the charts.</param>
+    /// <param name="request">
+    /// The namespace and the name select the cluster, whatever its kind, and <c>range</c> is the period of the charts.
+    /// </param>
     /// <returns>Null if the cluster does not exist or the viewer may not read it.</returns>
-    public ResourceView<ClusterDetails>? Run(Viewer viewer, ResourceKey key, ChartRange range) =>
-        views.Run<Resource, ClusterDetails>(viewer, resources.ResolveCluster(viewer, key), (_, entry) =>
-            Describe(viewer, entry, range)
-        );
+    public ResourceView<ClusterDetails>? Run(ViewRequest request)
+    {
+        var range = ChartRange.Of(request);
+        var key = resources.ResolveCluster(request.Viewer, request.Resource(KafkaCluster.KindName));
+        return views.Run<Resource, ClusterDetails>(request, (_, entry) => Describe(request.Viewer, entry, range), key);
+    }
 
     /// <summary>Kafka reports only the brokers that are running, so an external cluster has no others.</summary>
     private static ClusterDetails DescribeExternal(ExternalKafkaCluster cluster, ClusterState state)

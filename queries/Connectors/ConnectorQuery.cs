@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Queries.Connectors;
@@ -11,8 +9,8 @@ namespace GitOpsKafka.Queries.Connectors;
 public sealed class ConnectorQuery(ResourceViewQuery views)
 {
     /// <returns>Null if the connector does not exist or the viewer may not read it.</returns>
-    public ResourceView<ConnectorDetails>? Run(Viewer viewer, ResourceKey key) =>
-        views.Run<KafkaConnector, ConnectorDetails>(viewer, key, (connector, _) => Describe(connector));
+    public ResourceView<ConnectorDetails>? Run(ViewRequest request) =>
+        views.Run<KafkaConnector, ConnectorDetails>(request, (connector, _) => Describe(connector));
 
     private static ConnectorDetails Describe(KafkaConnector connector) =>
         new(

@@ -28,17 +28,20 @@ public sealed class GroupListQuery(LiveResources resources, ConsumerGroups group
 
     /// <summary>A search matches the ID of a group and the names of its topics.</summary>
     /// <exception cref="InvalidQueryException">The list has no such column.</exception>
-    public GroupList Run(Viewer viewer, ListRequest request, ResourceFilter filter)
+    public GroupList Run(ViewRequest request) =>
+        Find(request.Viewer, request.List, request.Query("parent"), request.Query("state"));
+
+    internal GroupList Find(Viewer viewer, ListRequest request, string? parent, string? state)
     {
         var clusters = resources.ScopesOf(viewer).Select(scope => scope.Cluster.Key).ToList();
         var selected = clusters.FindAll(cluster =>
-            request.MatchesNamespace(cluster.Namespace) && (filter.Parent is null || filter.Parent == cluster.Name)
+            request.MatchesNamespace(cluster.Namespace) && (parent is null || parent == cluster.Name)
         );
         var rows =
             from cluster in selected
             let history = groups.HistoryOf(viewer, cluster)
             from lag in groups.SnapshotOf(viewer, cluster)?.Groups.Values ?? []
-            where filter.State is null || filter.State == lag.State
+            where state is null || state == lag.State
             where request.MatchesSearch(lag.Id) || lag.Topics.Any(topic => request.MatchesSearch(topic.Topic))
             select GroupRow.Of(cluster, lag, history);
         var all = clusters.SelectMany(cluster => groups.SnapshotOf(viewer, cluster)?.Groups.Values ?? []).ToList();

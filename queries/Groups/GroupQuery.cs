@@ -1,7 +1,7 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Lag;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Charts;
 using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.Lists;
@@ -23,18 +23,17 @@ public sealed class GroupQuery(LiveResources resources, ConsumerGroups groups)
         ["client"] = partition => partition.ClientId,
     };
 
-    /// <param name="partitions">The order and the page of the partitions.</param>
+    /// <param name="request">Its parameters for a list apply to the partitions.</param>
     /// <returns>Null if the group does not exist, or the viewer may not see it.</returns>
     /// <exception cref="InvalidQueryException">The partitions have no such column.</exception>
-    public GroupView? Run(
-        Viewer viewer,
-        ResourceKey cluster,
-        string id,
-        ListRequest partitions,
-        int topicPage = 1,
-        int memberPage = 1
-    )
+    public GroupView? Run(ViewRequest request)
     {
+        var viewer = request.Viewer;
+        var id = request.RawQuery("group")
+            ?? throw new InvalidQueryException(
+                "group: the parameter is missing. Set it to the ID of a consumer group."
+            );
+        var cluster = request.Resource(KafkaCluster.KindName);
         var scope = LiveClusters
             .KindNames.Select(kind =>
                 ClusterScope.Of(resources, viewer, ResourceKey.Of(kind, cluster.Namespace, cluster.Name))
@@ -58,9 +57,9 @@ public sealed class GroupQuery(LiveResources resources, ConsumerGroups groups)
             lag.Protocol,
             snapshot.ObservedAt,
             [.. new[] { history.RecordsOf(id), history.SecondsOf(id) }.OfType<TimeChart>()],
-            TopicsOf(viewer, cluster, lag, topicPage),
-            PartitionsOf(lag, partitions),
-            MembersOf(lag, memberPage)
+            TopicsOf(request, cluster, lag),
+            PartitionsOf(lag, request.List),
+            MembersOf(lag, request)
         );
         return new GroupView(cluster, id, problem is null ? [] : [problem], details);
     }
@@ -83,12 +82,12 @@ public sealed class GroupQuery(LiveResources resources, ConsumerGroups groups)
         return request.PageOf(order.Apply(rows, SortKeys));
     }
 
-    private static PagedList<GroupMemberRow>? MembersOf(GroupLag lag, int page)
+    private static PagedList<GroupMemberRow>? MembersOf(GroupLag lag, ViewRequest request)
     {
         if (lag.Members is not { } members)
             return null;
-        return new ListRequest { Page = page, PageSize = ShortPageSize }
-            .PageOf(members)
+        return request
+            .PageOf("memberPage", members, ShortPageSize)
             .Map(member => new GroupMemberRow(
                 member.Id,
                 member.InstanceId,
@@ -98,13 +97,13 @@ public sealed class GroupQuery(LiveResources resources, ConsumerGroups groups)
             ));
     }
 
-    private PagedList<GroupTopic> TopicsOf(Viewer viewer, ResourceKey cluster, GroupLag lag, int page)
+    private PagedList<GroupTopic> TopicsOf(ViewRequest request, ResourceKey cluster, GroupLag lag)
     {
         var managed = resources
-            .ChildrenOf<KafkaTopic>(viewer, cluster)
+            .ChildrenOf<KafkaTopic>(request.Viewer, cluster)
             .ToLookup(topic => topic.TopicName, StringComparer.Ordinal);
-        return new ListRequest { Page = page, PageSize = ShortPageSize }
-            .PageOf(lag.Topics)
+        return request
+            .PageOf("topicPage", lag.Topics, ShortPageSize)
             .Map(topic => new GroupTopic(
                 topic.Topic,
                 managed[topic.Topic].FirstOrDefault()?.Key,

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Queries.Resources;
 
@@ -17,21 +16,20 @@ public sealed class OperationListQuery(WatchCaches caches)
     public static ImmutableArray<string> Phases { get; } = [.. Enum.GetNames<OperationPhase>()];
 
     /// <exception cref="InvalidQueryException">The phase is unknown.</exception>
-    public OperationList Run(Viewer viewer, ListRequest request, string? phase)
+    public OperationList Run(ViewRequest request)
     {
-        if (phase is not null && !Phases.Contains(phase))
-            throw new InvalidQueryException($"phase: the value must be one of {string.Join(", ", Phases)}.");
+        var phase = request.Choice("phase", Phases);
 
         var cache = caches.Find(ResourceType.KafkaOperations);
         var records = (cache?.Snapshot.Values ?? []).Select(KafkaOperation.Read).OfType<KafkaOperation>();
-        var visible = OperationItem.Of(records.Where(operation => viewer.CanRead(operation.Resource))).ToList();
+        var visible = OperationItem.Of(records.Where(operation => request.Viewer.CanRead(operation.Resource))).ToList();
         var matches = visible.FindAll(item =>
             (phase is null || item.Phase == phase)
-            && item.BelongsTo(request.Namespace)
-            && request.MatchesSearch(item.Name, item.Resource.Name, item.Description)
+            && item.BelongsTo(request.List.Namespace)
+            && request.List.MatchesSearch(item.Name, item.Resource.Name, item.Description)
         );
         var namespaces = ResourceFacets.ValuesOf(visible.Select(item => item.Resource.Namespace));
-        return new OperationList(request.PageOf(matches), namespaces, ProblemOf(cache));
+        return new OperationList(request.List.PageOf(matches), namespaces, ProblemOf(cache));
     }
 
     private static DataSourceProblem? ProblemOf(WatchCache? cache) =>

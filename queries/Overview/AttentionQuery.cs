@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.History;
+using GitOpsKafka.Queries.History.Views;
 using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Queries.Resources;
 
@@ -20,32 +20,35 @@ public sealed class AttentionQuery(AttentionScanner scanner, AuditIndex audit, T
         .. Enum.GetValues<AttentionType>().Where(type => type != AttentionType.InProgress),
     ];
 
-    /// <param name="type">The name of an <see cref="AttentionType"/>, in any case; null for all.</param>
     /// <exception cref="InvalidQueryException">The type is unknown.</exception>
-    public AttentionView Run(Viewer viewer, ListRequest request, string? type)
+    public AttentionView Run(ViewRequest request)
     {
-        var selectedType = type is null ? (AttentionType?)null : ParseType(type);
+        var viewer = request.Viewer;
+        var list = request.List;
+        var type = request.Choice("type", Array.ConvertAll(ProblemTypes, QueryParameters.NameOf));
         var (all, problems) = scanner.Scan(viewer);
         var items = all.FindAll(item => item.Type != AttentionType.InProgress);
-        var matching = items.FindAll(item => (selectedType is null || item.Type == selectedType) && Matches(item));
+        var matching = items.FindAll(item =>
+            (type is null || QueryParameters.NameOf(item.Type) == type) && Matches(item)
+        );
         var inProgress = all.FindAll(item => item.Type == AttentionType.InProgress && Matches(item));
         var reverted = new ChangeFilter
         {
             Cause = "drift",
             States = [ChangeState.Applied],
             From = time.GetUtcNow() - TimeSpan.FromDays(1),
-            Namespace = request.Namespace,
-            Text = request.Search,
+            Namespace = list.Namespace,
+            Text = list.Search,
         };
         var undeclared = new EventFilter
         {
             IsUndeclaredOnly = true,
             From = reverted.From,
-            Namespace = request.Namespace,
-            Text = request.Search,
+            Namespace = list.Namespace,
+            Text = list.Search,
         };
         return new AttentionView(
-            (request with { PageSize = PageSize }).PageOf(matching),
+            (list with { PageSize = PageSize }).PageOf(matching),
             [.. ProblemTypes.Select(each => new AttentionCount(each, items.Count(item => item.Type == each)))],
             ResourceFacets.ValuesOf(items.Select(item => item.Resource.Namespace)),
             new Slice<AttentionItem>([.. inProgress.Take(MaxInProgress)], inProgress.Count),
@@ -55,17 +58,8 @@ public sealed class AttentionQuery(AttentionScanner scanner, AuditIndex audit, T
         );
 
         bool Matches(AttentionItem item) =>
-            request.MatchesNamespace(item.Resource.Namespace)
-            && request.MatchesSearch(item.Resource.Name, item.Resource.Kind, item.Findings[0].Reason);
-    }
-
-    private static AttentionType ParseType(string text)
-    {
-        var names = Array.ConvertAll(ProblemTypes, type => type.ToString());
-        if (names.Contains(text, StringComparer.OrdinalIgnoreCase))
-            return Enum.Parse<AttentionType>(text, ignoreCase: true);
-        var allowed = string.Join(", ", names).ToLowerInvariant();
-        throw new InvalidQueryException($"type: \"{text}\" is not a type of problem. Use one of: {allowed}.");
+            list.MatchesNamespace(item.Resource.Namespace)
+            && list.MatchesSearch(item.Resource.Name, item.Resource.Kind, item.Findings[0].Reason);
     }
 }
 

@@ -19,16 +19,19 @@ namespace GitOpsKafka.Queries.Overview;
 /// <summary>Summarizes all clusters and sources that a viewer may read. Thread-safe.</summary>
 public sealed class OverviewQuery(LiveResources resources, AttentionScanner scanner, SlaQuery sla, AuditIndex audit)
 {
+    public const string SourcePageParameter = "sourcePage";
+
     private const int PageSize = 12;
     private const int MaxListItems = 5;
 
-    public OverviewView Run(Viewer viewer, int clusterPage, int sourcePage)
+    public OverviewView Run(ViewRequest request)
     {
+        var viewer = request.Viewer;
         var (items, problems) = scanner.Scan(viewer);
         var attention = items.FindAll(item => item.Type != AttentionType.InProgress);
         var attentionByResource = attention.ToDictionary(item => item.Resource);
-        var clusters = PageOf(resources.ListClusters(viewer), clusterPage);
-        var sources = PageOf(resources.List(viewer, GitSource.KindName), sourcePage);
+        var clusters = PageOf(resources.ListClusters(viewer), "page");
+        var sources = PageOf(resources.List(viewer, GitSource.KindName), SourcePageParameter);
         var topicCounts = resources
             .List(viewer, KafkaTopic.KindName)
             .Select(topic => topic.Parent)
@@ -54,10 +57,12 @@ public sealed class OverviewQuery(LiveResources resources, AttentionScanner scan
             GrantedClusters = resources.ScopesOf(viewer).Count(scope => !scope.IsWhole),
         };
 
-        PagedList<ResourceEntry> PageOf(IEnumerable<ResourceEntry> entries, int page) =>
-            new ListRequest { Page = page, PageSize = PageSize }.PageOf([
-                .. entries.OrderBy(entry => !attentionByResource.ContainsKey(entry.Key)),
-            ]);
+        PagedList<ResourceEntry> PageOf(IEnumerable<ResourceEntry> entries, string parameter) =>
+            request.PageOf<ResourceEntry>(
+                parameter,
+                [.. entries.OrderBy(entry => !attentionByResource.ContainsKey(entry.Key))],
+                PageSize
+            );
     }
 
     private ImmutableArray<KindTotal> CountByKind(Viewer viewer) =>

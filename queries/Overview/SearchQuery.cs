@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Groups;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Lists;
@@ -14,43 +13,30 @@ public sealed class SearchQuery(LiveResources resources, AuditIndex audit, Consu
     private const int MaxCommits = 5;
     private const int MaxOthers = 10;
 
-    /// <param name="kind">Null for all kinds.</param>
-    public SearchView Run(Viewer viewer, ListRequest request, string? kind)
+    public SearchView Run(ViewRequest request)
     {
+        var viewer = request.Viewer;
+        var list = request.List;
         var kinds = ResourceKinds.All.Select(definition => definition.Name).ToImmutableArray();
         var matching = kinds
-            .Where(name => kind is null || kind == name)
+            .Where(name => request.Matches("kind", name))
             .SelectMany(name => resources.List(viewer, name))
-            .Where(entry => request.MatchesNamespace(entry.Key.Namespace) && request.MatchesSearch(entry.Key.Name))
-            .OrderBy(entry => !entry.Key.Name.Equals(request.Search, StringComparison.OrdinalIgnoreCase));
-        var commits = request.Search is null
-            ? []
-            : audit.Commits(viewer, new CommitFilter { Text = request.Search }, 0, MaxCommits).Items;
-        return new SearchView(
-            request.PageOf([.. matching]).Map(entry => new SearchResult(entry.Key, entry.State, entry.Commit)),
-            kinds,
-            commits,
-            resources.ProblemOf(kinds)
-        )
+            .Where(entry => list.MatchesNamespace(entry.Key.Namespace) && list.MatchesSearch(entry.Key.Name))
+            .OrderBy(entry => !entry.Key.Name.Equals(list.Search, StringComparison.OrdinalIgnoreCase));
+        var results = list.PageOf([.. matching]).Map(entry => new SearchResult(entry.Key, entry.State, entry.Commit));
+        var view = new SearchView(results, kinds, [], resources.ProblemOf(kinds));
+        if (list.Search is null)
+            return view;
+        var changes = new ChangeFilter { Field = list.Search, Namespace = list.Namespace };
+        var firstGroups = list with { Sort = null, Page = 1, PageSize = MaxOthers };
+        return view with
         {
-            Groups = request.Search is null ? [] : FindGroups(viewer, request),
-            Changes = request.Search is null
-                ? []
-                : audit
-                    .Changes(
-                        viewer,
-                        new ChangeFilter { Field = request.Search, Namespace = request.Namespace },
-                        0,
-                        MaxOthers
-                    )
-                    .Items,
+            Commits = audit.Commits(viewer, new CommitFilter { Text = list.Search }, 0, MaxCommits).Items,
+            Groups = new GroupListQuery(resources, groups)
+                .Find(viewer, firstGroups, parent: null, state: null)
+                .Rows.Items,
+            Changes = audit.Changes(viewer, changes, 0, MaxOthers).Items,
         };
-    }
-
-    private ImmutableArray<GroupRow> FindGroups(Viewer viewer, ListRequest request)
-    {
-        var first = request with { Sort = null, Page = 1, PageSize = MaxOthers };
-        return [.. new GroupListQuery(resources, groups).Run(viewer, first, new ResourceFilter()).Rows.Items];
     }
 }
 

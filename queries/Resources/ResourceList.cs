@@ -37,8 +37,3 @@ public sealed record ResourceFacets(
     internal static ImmutableArray<string> ValuesOf(IEnumerable<string?> values) =>
         [.. values.OfType<string>().Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
 }
-
-/// <summary>The filters that every list of resources has, besides those of <see cref="ListRequest"/>.</summary>
-/// <param name="Parent">The name of the parent; null for all.</param>
-/// <param name="State">The name of a <see cref="ResourceState"/>; null for all.</param>
-public sealed record ResourceFilter(string? Parent = null, string? State = null);

@@ -26,11 +26,12 @@ public abstract class ResourceListQuery<TResource, TColumns>(LiveResources resou
     protected abstract IReadOnlyDictionary<string, Func<TColumns, IComparable?>> SortKeys { get; }
 
     /// <exception cref="InvalidQueryException">The list has no such column.</exception>
-    public ResourceList<TColumns> Run(Viewer viewer, ListRequest request, ResourceFilter filter)
+    public ResourceList<TColumns> Run(ViewRequest request)
     {
+        var viewer = request.Viewer;
         var visible = resources.List(viewer, kind).ToList();
-        var matching = visible.FindAll(entry => Matches(entry, request, filter));
-        var page = request.PageOf(Sort(viewer, matching, request.Sort));
+        var matching = visible.FindAll(entry => Matches(entry, request));
+        var page = request.List.PageOf(Sort(viewer, matching, request.List.Sort));
         var facets = new ResourceFacets(
             visible.Count,
             ResourceFacets.ValuesOf(visible.Select(entry => entry.Key.Namespace)),
@@ -55,11 +56,14 @@ public abstract class ResourceListQuery<TResource, TColumns>(LiveResources resou
     /// <summary>Returns why columns are missing or outdated for the resources of these parents.</summary>
     protected virtual IEnumerable<DataSourceProblem?> ProblemsOf(Viewer viewer, IEnumerable<ResourceKey> parents) => [];
 
-    private bool Matches(ResourceEntry entry, ListRequest request, ResourceFilter filter) =>
-        request.MatchesNamespace(entry.Key.Namespace)
-        && (filter.Parent is null || filter.Parent == entry.Parent?.Name)
-        && (filter.State is null || filter.State == entry.State.Name)
-        && request.MatchesSearch(entry.Key.Name, entry.Resource is TResource resource ? SearchTextOf(resource) : null);
+    private bool Matches(ResourceEntry entry, ViewRequest request) =>
+        request.List.MatchesNamespace(entry.Key.Namespace)
+        && request.Matches("parent", entry.Parent?.Name)
+        && request.Matches("state", entry.State.Name)
+        && request.List.MatchesSearch(
+            entry.Key.Name,
+            entry.Resource is TResource resource ? SearchTextOf(resource) : null
+        );
 
     private List<ResourceEntry> Sort(Viewer viewer, List<ResourceEntry> entries, SortOrder? order)
     {

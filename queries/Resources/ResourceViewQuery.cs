@@ -12,25 +12,27 @@ public sealed class ResourceViewQuery(LiveResources resources, AuditIndex index,
 {
     /// <summary>Describes a resource with the columns of <c>kubectl get</c>.</summary>
     /// <returns>Null if the kind is unknown, the resource does not exist, or the viewer may not read it.</returns>
-    public ResourceView<IReadOnlyDictionary<string, string>>? Run(Viewer viewer, ResourceKey key)
+    public ResourceView<IReadOnlyDictionary<string, string>>? Run(ViewRequest request)
     {
+        var key = request.Resource(request.Route("kind"));
         if (ResourceKinds.Find(key.Kind) is null)
             return null;
-        return Run<Resource, IReadOnlyDictionary<string, string>>(viewer, key, (_, entry) =>
-            KindListQuery.ValuesOf(entry)
-        );
+        return Run(request, (Resource _, ResourceEntry entry) => KindListQuery.ValuesOf(entry), key);
     }
 
     /// <param name="describe">Returns the kind's details. It runs only if the viewer may read the resource.</param>
+    /// <param name="key">Null for the resource of this type that the route names.</param>
     /// <returns>Null if the resource does not exist or the viewer may not read it.</returns>
     public ResourceView<TDetails>? Run<TResource, TDetails>(
-        Viewer viewer,
-        ResourceKey key,
-        Func<TResource, ResourceEntry, TDetails> describe
+        ViewRequest request,
+        Func<TResource, ResourceEntry, TDetails> describe,
+        ResourceKey? key = null
     )
         where TResource : Resource
         where TDetails : class
     {
+        var viewer = request.Viewer;
+        key ??= request.Resource(typeof(TResource).Name);
         if (!viewer.CanRead(key))
             return null;
         var problem = resources.ProblemOf(key.Kind);

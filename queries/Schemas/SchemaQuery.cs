@@ -10,8 +10,8 @@ namespace GitOpsKafka.Queries.Schemas;
 public sealed class SchemaQuery(ResourceViewQuery views, LiveResources resources)
 {
     /// <returns>Null if the schema does not exist or the viewer may not read it.</returns>
-    public ResourceView<SchemaDetails>? Run(Viewer viewer, ResourceKey key) =>
-        views.Run<Schema, SchemaDetails>(viewer, key, (schema, _) => Describe(viewer, schema));
+    public ResourceView<SchemaDetails>? Run(ViewRequest request) =>
+        views.Run<Schema, SchemaDetails>(request, (schema, _) => Describe(request.Viewer, schema));
 
     private SchemaDetails Describe(Viewer viewer, Schema schema)
     {

@@ -18,11 +18,11 @@ public sealed record ChartRange(string Name, TimeSpan Length, TimeSpan Step)
         new("30d", TimeSpan.FromDays(30), TimeSpan.FromHours(12)),
     ];
 
-    /// <param name="name">Null for the default.</param>
+    /// <summary>Returns the range that the parameter <c>range</c> names, or the default.</summary>
     /// <exception cref="InvalidQueryException">No range has that name.</exception>
-    public static ChartRange Parse(string? name) =>
-        All.FirstOrDefault(range => range.Name == (name ?? Default.Name))
-        ?? throw new InvalidQueryException(
-            $"range: \"{name}\" is not a range. Use one of: {string.Join(", ", All.Select(range => range.Name))}."
-        );
+    public static ChartRange Of(ViewRequest request)
+    {
+        var name = request.Choice("range", [.. All.Select(range => range.Name)]);
+        return All.FirstOrDefault(range => range.Name == name, Default);
+    }
 }

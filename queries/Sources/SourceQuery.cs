@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Queries.Resources;
 
@@ -21,26 +20,26 @@ public sealed class SourceQuery(ResourceViewQuery views, LiveResources resources
     };
 
     /// <param name="request">Selects the managed resources. By default, those that need attention come first.</param>
-    /// <param name="kind">The kind of the listed resources; null for all kinds.</param>
     /// <returns>Null if the source does not exist or the viewer may not read it.</returns>
     /// <exception cref="InvalidQueryException">The list has no such column.</exception>
-    public ResourceView<SourceDetails>? Run(Viewer viewer, ResourceKey key, ListRequest request, string? kind = null) =>
-        views.Run<GitSource, SourceDetails>(viewer, key, (source, _) => Describe(viewer, source, request, kind));
+    public ResourceView<SourceDetails>? Run(ViewRequest request) =>
+        views.Run<GitSource, SourceDetails>(request, (source, _) => Describe(request, source));
 
-    private SourceDetails Describe(Viewer viewer, GitSource source, ListRequest request, string? kind)
+    private SourceDetails Describe(ViewRequest request, GitSource source)
     {
-        var order = request.Sort ?? new SortOrder("state");
+        var list = request.List;
+        var order = list.Sort ?? new SortOrder("state");
         var label = MetadataKeys.SourceLabelOf(source.Key);
         var managed = ResourceKinds
-            .All.SelectMany(definition => resources.List(viewer, definition.Name))
+            .All.SelectMany(definition => resources.List(request.Viewer, definition.Name))
             .Where(entry => entry.SourceLabel == label)
             .ToList();
         var matching = managed.Where(entry =>
-            (kind is null || kind == entry.Key.Kind)
-            && request.MatchesNamespace(entry.Key.Namespace)
-            && request.MatchesSearch(entry.Key.Name)
+            request.Matches("kind", entry.Key.Kind)
+            && list.MatchesNamespace(entry.Key.Namespace)
+            && list.MatchesSearch(entry.Key.Name)
         );
-        var page = (request with { PageSize = PageSize }).PageOf(order.Apply(matching, SortKeys));
+        var page = (list with { PageSize = PageSize }).PageOf(order.Apply(matching, SortKeys));
         return new SourceDetails(
             SourceSettings.Of(source.Spec),
             [.. managed.GroupBy(entry => entry.Key.Kind).Select(entries => KindCount.Of(entries.Key, [.. entries]))],

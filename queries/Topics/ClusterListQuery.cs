@@ -3,7 +3,6 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Queries.Resources;
@@ -30,13 +29,13 @@ public sealed record ClusterRow(
 /// </summary>
 public sealed class ClusterListQuery(LiveResources resources)
 {
-    public ClusterList Run(Viewer viewer, ListRequest request)
+    public ClusterList Run(ViewRequest request)
     {
-        var topics = resources.List(viewer, KafkaTopic.KindName).ToLookup(entry => entry.Parent);
+        var topics = resources.List(request.Viewer, KafkaTopic.KindName).ToLookup(entry => entry.Parent);
         var rows =
-            from scope in resources.ScopesOf(viewer)
+            from scope in resources.ScopesOf(request.Viewer)
             let entry = scope.Cluster
-            where request.MatchesNamespace(entry.Key.Namespace) && request.MatchesSearch(entry.Key.Name)
+            where request.List.MatchesNamespace(entry.Key.Namespace) && request.List.MatchesSearch(entry.Key.Name)
             let visible = scope.IsWhole ? entry.Resource : null
             select new ClusterRow(
                 entry.Key,
@@ -46,6 +45,6 @@ public sealed class ClusterListQuery(LiveResources resources)
                 topics[entry.Key].Count(),
                 scope.IsWhole ? [] : scope.Tenants
             );
-        return new ClusterList(request.PageOf([.. rows]), resources.ProblemOf(LiveClusters.KindNames));
+        return new ClusterList(request.List.PageOf([.. rows]), resources.ProblemOf(LiveClusters.KindNames));
     }
 }

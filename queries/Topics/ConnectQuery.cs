@@ -5,13 +5,9 @@ using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Queries.Topics;
-
-/// <summary>Selects the user and the listener of a "Connect" card. Null selects the first.</summary>
-public sealed record ClientChoice(string? User = null, string? Listener = null);
 
 /// <summary>The settings with which a client connects. They contain no secret. Immutable.</summary>
 /// <param name="Listeners">The listeners that the client can use. Empty if there is none.</param>
@@ -45,9 +41,11 @@ internal static class ConnectQuery
     public static ConnectView ForUser(ClusterScope scope, KafkaUser user, string? listener) =>
         Describe(scope, user, listener, topic: null);
 
+    /// <param name="request">Its parameters <c>user</c> and <c>listener</c> default to the first of each.</param>
     /// <returns>Null if the viewer may not see the topic in Kafka.</returns>
-    public static ConnectView? ForTopic(LiveResources resources, Viewer viewer, KafkaTopic topic, ClientChoice choice)
+    public static ConnectView? ForTopic(LiveResources resources, ViewRequest request, KafkaTopic topic)
     {
+        var viewer = request.Viewer;
         if (ClusterScope.Of(resources, viewer, topic.ClusterKey) is not { } scope || !scope.HasTopic(topic.TopicName))
             return null;
 
@@ -56,8 +54,8 @@ internal static class ConnectQuery
             .Where(user => user.Spec.Authentication is not null && MayUse(scope, user, topic.TopicName))
             .OrderBy(user => user.Metadata.Namespace != topic.Metadata.Namespace)
             .ToList();
-        var chosen = users.Find(user => user.UserName == choice.User) ?? users.FirstOrDefault();
-        return Describe(scope, chosen, choice.Listener, topic.TopicName) with
+        var chosen = users.Find(user => user.UserName == request.Query("user")) ?? users.FirstOrDefault();
+        return Describe(scope, chosen, request.Query("listener"), topic.TopicName) with
         {
             Users = [.. users.Take(MaxUsers).Select(user => user.UserName)],
         };

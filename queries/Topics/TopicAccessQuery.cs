@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.KafkaState;
-using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Queries.Topics;
@@ -20,8 +19,9 @@ public sealed class TopicAccessQuery(LiveResources resources, KafkaStatePoller k
     private const string AllowEveryone = "allow.everyone.if.no.acl.found";
     private const int PageSize = 20;
 
-    public TopicAccess Run(Viewer viewer, ResourceKey clusterKey, string topic, int page = 1)
+    public TopicAccess Run(ViewRequest request, ResourceKey clusterKey, string topic)
     {
+        var viewer = request.Viewer;
         var scope = ClusterScope.Of(resources, viewer, clusterKey) is { } found && found.HasTopic(topic) ? found : null;
         var cluster = scope?.Cluster.Resource as KafkaCluster;
         var users = resources.ChildrenOf<KafkaUser>(viewer, clusterKey).ToList();
@@ -45,8 +45,8 @@ public sealed class TopicAccessQuery(LiveResources resources, KafkaStatePoller k
         var usersByName = users
             .SelectMany(user => RotationNames.Managed(user, user.Status?.Credentials), (user, name) => (user, name))
             .ToLookup(entry => entry.name, entry => entry.user, StringComparer.Ordinal);
-        var principals = new ListRequest { Page = page, PageSize = PageSize }
-            .PageOf(mode == AccessMode.NoAuthorizer ? [] : names)
+        var principals = request
+            .PageOf<string>("accessPage", mode == AccessMode.NoAuthorizer ? [] : names, PageSize)
             .Map(name => Describe(name, usersByName[name].FirstOrDefault()?.Key, superUsers, authorizer));
         return new TopicAccess(mode, source, live.ObservedAt, omitsUsers, principals);
     }

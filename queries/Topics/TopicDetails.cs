@@ -40,10 +40,3 @@ public sealed record PartitionRow(
     string State,
     StatusLevel Level
 );
-
-/// <summary>Selects the rows of the lists on the page of a topic.</summary>
-/// <param name="Groups">The order and the page of the consumer groups.</param>
-public sealed record TopicRequest(ListRequest Groups, int PartitionPage = 1, int AccessPage = 1)
-{
-    public ClientChoice Client { get; init; } = new();
-}

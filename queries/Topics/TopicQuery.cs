@@ -27,16 +27,16 @@ public sealed class TopicQuery(
 
     /// <returns>Null if the topic does not exist or the viewer may not read it.</returns>
     /// <exception cref="InvalidQueryException">The list of groups has no such column.</exception>
-    public ResourceView<TopicDetails>? Run(Viewer viewer, ResourceKey key, TopicRequest request) =>
-        views.Run<KafkaTopic, TopicDetails>(viewer, key, (topic, _) => Describe(viewer, topic, request));
+    public ResourceView<TopicDetails>? Run(ViewRequest request) =>
+        views.Run<KafkaTopic, TopicDetails>(request, (topic, _) => Describe(request, topic));
 
-    private static PagedList<PartitionRow>? PartitionsOf(string topic, ClusterState state, int page)
+    private static PagedList<PartitionRow>? PartitionsOf(string topic, ClusterState state, ViewRequest request)
     {
         if (state.Layout.Value is not { } layout)
             return null;
         var moving = (state.Reassignments.Value ?? []).Select(move => move.Partition).ToHashSet();
-        return new ListRequest { Page = page, PageSize = PageSize }
-            .PageOf(layout.PartitionsOf(topic))
+        return request
+            .PageOf("partitionPage", layout.PartitionsOf(topic), PageSize)
             .Map(health =>
             {
                 var partition = health.Partition;
@@ -65,8 +65,9 @@ public sealed class TopicQuery(
             _ => ("in sync", StatusLevel.Success),
         };
 
-    private TopicDetails Describe(Viewer viewer, KafkaTopic topic, TopicRequest request)
+    private TopicDetails Describe(ViewRequest request, KafkaTopic topic)
     {
+        var viewer = request.Viewer;
         var cluster = topic.ClusterKey;
         var name = topic.TopicName;
         var scope = ClusterScope.Of(resources, viewer, cluster);
@@ -78,15 +79,15 @@ public sealed class TopicQuery(
         return new TopicDetails(
             TopicColumns.Of(topic, state, groups.SnapshotOf(viewer, cluster, name)),
             [.. ProblemsOf(viewer, cluster, state, isGranted).OfType<DataSourceProblem>()],
-            _access.Run(viewer, cluster, name, request.AccessPage),
-            _groups.OfTopic(viewer, cluster, name, request.Groups with { PageSize = PageSize }),
-            PartitionsOf(name, state, request.PartitionPage),
+            _access.Run(request, cluster, name),
+            _groups.OfTopic(viewer, cluster, name, request.List with { PageSize = PageSize }),
+            PartitionsOf(name, state, request),
             ConfigEntry.Of(topic.Spec.Config, liveConfig),
             HasLiveConfig: liveConfig is not null,
             BackupsOf(viewer, topic)
         )
         {
-            Connect = ConnectQuery.ForTopic(resources, viewer, topic, request.Client),
+            Connect = ConnectQuery.ForTopic(resources, request, topic),
             OmitsGroups = scope is { IsWhole: false },
         };
     }

@@ -46,39 +46,28 @@ public sealed class UsageQuery(
 
     /// <returns>Null if the viewer may not see the requested cluster.</returns>
     /// <exception cref="InvalidQueryException">The idle time is not one of <see cref="IdleTimes"/>.</exception>
-    public async Task<UsageView?> RunAsync(
-        Viewer viewer,
-        UsageFilter filter,
-        ListRequest list,
-        CancellationToken cancellationToken
-    )
+    public async Task<UsageView?> RunAsync(ViewRequest request)
     {
-        var idle = filter.Idle ?? "30d";
-        if (!IdleTimes.Contains(idle))
-            throw new InvalidQueryException(
-                $"idle: \"{idle}\" is not supported. Use one of {string.Join(", ", IdleTimes)}."
-            );
+        var viewer = request.Viewer;
+        var list = request.List;
+        var cluster = request.Query("cluster");
+        var idle = request.Choice("idle", IdleTimes) ?? "30d";
 
         var scopes = resources.ScopesOf(viewer).Where(scope => scope.IsWhole || !scope.Tenants.IsEmpty).ToList();
         var names = scopes
             .Select(scope => $"{scope.Cluster.Key.Namespace}/{scope.Cluster.Key.Name}")
             .ToImmutableArray();
-        if (scopes.ElementAtOrDefault(filter.Cluster is null ? 0 : names.IndexOf(filter.Cluster)) is not { } chosen)
-            return filter.Cluster is null ? new UsageView([], idle, null, list.PageOf<TopicUsage>([])) : null;
+        if (scopes.ElementAtOrDefault(cluster is null ? 0 : names.IndexOf(cluster)) is not { } chosen)
+            return cluster is null ? new UsageView([], idle, null, list.PageOf<TopicUsage>([])) : null;
 
-        var request = new UsageRequest(DurationText.Parse(idle), filter.Label, time.GetUtcNow());
+        var parameters = new UsageRequest(DurationText.Parse(idle), request.Query("label"), time.GetUtcNow());
         var declared = resources
             .List(Viewer.Unrestricted, KafkaTopic.KindName)
             .Where(entry => entry.Parent == chosen.Cluster.Key);
-        var usage = UsageReport.Of(
-            chosen,
-            declared,
-            await ReadAsync(chosen.Cluster, idle, cancellationToken),
-            request,
-            viewer
-        );
+        var facts = await ReadAsync(chosen.Cluster, idle, request.CancellationToken);
+        var usage = UsageReport.Of(chosen, declared, facts, parameters, viewer);
         var topics = usage.Topics.Where(topic =>
-            list.MatchesSearch(topic.Topic, topic.Team) && (filter.Activity ?? topic.Activity) == topic.Activity
+            list.MatchesSearch(topic.Topic, topic.Team) && request.Matches("activity", topic.Activity)
         );
         return new UsageView(
             names,
@@ -132,7 +121,3 @@ public sealed class UsageQuery(
         }
     }
 }
-
-/// <summary>The parameters of the usage page. Null selects the default. Immutable.</summary>
-/// <param name="Cluster">One of <see cref="UsageView.Clusters"/>.</param>
-public sealed record UsageFilter(string? Cluster, string? Idle, string? Label, string? Activity);

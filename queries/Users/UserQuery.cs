@@ -18,8 +18,8 @@ namespace GitOpsKafka.Queries.Users;
 public sealed class UserQuery(ResourceViewQuery views, LiveResources resources, KafkaStatePoller kafka)
 {
     /// <returns>Null if the user does not exist or the viewer may not read it.</returns>
-    public ResourceView<UserDetails>? Run(Viewer viewer, ResourceKey key, int aclPage = 1, string? listener = null) =>
-        views.Run<KafkaUser, UserDetails>(viewer, key, (user, _) => Describe(viewer, user, aclPage, listener));
+    public ResourceView<UserDetails>? Run(ViewRequest request) =>
+        views.Run<KafkaUser, UserDetails>(request, (user, _) => Describe(request, user));
 
     /// <param name="live">Null if the ACLs in Kafka are unknown.</param>
     private static List<AclRow> Compare(KafkaUser user, ImmutableHashSet<AclBinding>? live)
@@ -40,8 +40,9 @@ public sealed class UserQuery(ResourceViewQuery views, LiveResources resources, 
         ];
     }
 
-    private UserDetails Describe(Viewer viewer, KafkaUser user, int aclPage, string? listener)
+    private UserDetails Describe(ViewRequest request, KafkaUser user)
     {
+        var viewer = request.Viewer;
         var activeName = RotationNames.Active(user, user.Status?.Credentials);
         var scope =
             ClusterScope.Of(resources, viewer, user.ClusterKey) is { } found && found.HasUser(activeName)
@@ -54,7 +55,7 @@ public sealed class UserQuery(ResourceViewQuery views, LiveResources resources, 
         return new UserDetails(
             UserColumns.Of(user),
             kafka.ProblemOf(viewer, user.ClusterKey, "ACLs", polled, isGranted: scope is not null),
-            new ListRequest { Page = aclPage }.PageOf(Compare(user, live)),
+            request.PageOf("page", Compare(user, live)),
             new QuotaLimits
             {
                 ProducerByteRate = (long?)quotas?.ProducerByteRate?.Value,
@@ -64,7 +65,7 @@ public sealed class UserQuery(ResourceViewQuery views, LiveResources resources, 
             }
         )
         {
-            Connect = scope is null ? null : ConnectQuery.ForUser(scope, user, listener),
+            Connect = scope is null ? null : ConnectQuery.ForUser(scope, user, request.Query("listener")),
             SecretName = user.Status?.Secret,
             Credentials = user.Status?.Credentials,
             HasAuthorizer = cluster is null

@@ -4,6 +4,7 @@ using GitOpsKafka.Ui.Pages.Errors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Ui.Views;
@@ -25,7 +26,7 @@ internal sealed class ViewResponder(IViewerResolver viewers, TimeProvider time, 
         try
         {
             viewer = await viewers.ResolveAsync(context);
-            if (viewer is not null && await load(new ViewRequest(context, viewer)) is { } model)
+            if (viewer is not null && await load(RequestOf(context, viewer)) is { } model)
             {
                 await WriteAsync<TPage, TModel>(context, viewer, model, StatusCodes.Status200OK);
                 return;
@@ -57,6 +58,16 @@ internal sealed class ViewResponder(IViewerResolver viewers, TimeProvider time, 
     /// <param name="viewer">Null if the request has no valid session.</param>
     public Task WriteErrorAsync(HttpContext context, Viewer? viewer, ViewError error) =>
         WriteAsync<ErrorPage, ViewError>(context, viewer, error, error.Status);
+
+    private static ViewRequest RequestOf(HttpContext context, Viewer viewer) =>
+        new(
+            viewer,
+            name => context.GetRouteValue(name) as string,
+            name => context.Request.Query[name] is [.., var last] ? last : null
+        )
+        {
+            CancellationToken = context.RequestAborted,
+        };
 
     private async Task WriteAsync<TPage, TModel>(HttpContext context, Viewer? viewer, TModel model, int status)
         where TPage : ViewPage<TModel>

@@ -1,22 +1,10 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History.Verification;
 using GitOpsKafka.Queries.Lists;
 
 namespace GitOpsKafka.Queries.History.Views;
-
-/// <summary>The parameters of a search in the audit log, as the user typed them. Immutable.</summary>
-/// <param name="From">A timestamp, or a duration before now.</param>
-public sealed record AuditSearch(
-    string? Person,
-    string? Resource,
-    string? Commit,
-    string? Type,
-    string? From,
-    string? To
-);
 
 /// <summary>One page of events, newest first. Immutable.</summary>
 /// <param name="Namespaces">The options of the namespace filter.</param>
@@ -33,24 +21,25 @@ public sealed class AuditLogQuery(AuditIndex index, VerificationMonitor verifica
     /// <summary>The values of the type filter: the short name of each type, and the groups of several types.</summary>
     public static ImmutableArray<string> Types { get; } = ListTypes();
 
-    public AuditLogView Run(Viewer viewer, ListRequest list, AuditSearch search)
+    public AuditLogView Run(ViewRequest request)
     {
+        var viewer = request.Viewer;
         var now = time.GetUtcNow();
         var status = index.StatusFor(viewer);
         var filter = new EventFilter
         {
-            Text = list.Search,
-            Namespace = list.Namespace,
-            Person = search.Person,
-            Resource = search.Resource,
-            Commit = search.Commit,
-            Type = search.Type,
-            From = QueryParameters.ParseTime("from", search.From, now),
-            To = QueryParameters.ParseTime("to", search.To, now),
+            Text = request.List.Search,
+            Namespace = request.List.Namespace,
+            Person = request.Query("person"),
+            Resource = request.Query("resource"),
+            Commit = request.Query("commit"),
+            Type = request.Query("type"),
+            From = QueryParameters.ParseTime(request, "from", now),
+            To = QueryParameters.ParseTime(request, "to", now),
         };
         if (filter.From > filter.To)
             throw new InvalidQueryException("from: the time is later than the time in \"to\". Swap the two values.");
-        var events = QueryParameters.PageOf(list, (skip, take) => index.Events(viewer, filter, skip, take));
+        var events = QueryParameters.PageOf(request.List, (skip, take) => index.Events(viewer, filter, skip, take));
         return new AuditLogView(
             events,
             index.NamespacesFor(viewer),

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Lists;
 
 namespace GitOpsKafka.Queries.History.Views;
@@ -26,35 +25,32 @@ public sealed class ChangeListQuery(AuditIndex index)
     /// <summary>The values of the cause filter.</summary>
     public static ImmutableArray<string> Causes { get; } = ["commit", "kubectl", "drift", "automatic"];
 
-    public ChangeListView Run(
-        Viewer viewer,
-        ListRequest list,
-        string? resource,
-        string? state,
-        string? cause,
-        string? field = null
-    )
+    public ChangeListView Run(ViewRequest request)
     {
-        if (cause is not null && !Causes.Contains(cause, StringComparer.Ordinal))
-            throw QueryParameters.NotOneOf(nameof(cause), cause, Causes);
+        var viewer = request.Viewer;
         var status = index.StatusFor(viewer);
         var filter = new ChangeFilter
         {
-            Text = list.Search,
-            Namespace = list.Namespace,
-            Resource = QueryParameters.ParseResource(nameof(resource), resource),
-            States = ParseStates(state),
-            Cause = cause,
-            Field = field,
+            Text = request.List.Search,
+            Namespace = request.List.Namespace,
+            Resource = QueryParameters.ParseResource(request, "resource"),
+            States = ParseStates(request),
+            Cause = request.Choice("cause", Causes),
+            Field = request.Query("field"),
         };
-        var changes = QueryParameters.PageOf(list, (skip, take) => index.Changes(viewer, filter, skip, take));
+        var changes = QueryParameters.PageOf(request.List, (skip, take) => index.Changes(viewer, filter, skip, take));
         return new ChangeListView(changes, filter.Resource, index.NamespacesFor(viewer), status);
     }
 
-    internal static ImmutableArray<ChangeState> ParseStates(string? state)
+    internal static ImmutableArray<ChangeState> ParseStates(ViewRequest request)
     {
-        if (state is OpenStates or "open")
+        if (request.Query("state") == "open")
             return ChangeStates.Open;
-        return QueryParameters.ParseEnum<ChangeState>(nameof(state), state, OpenStates) is { } one ? [one] : [];
+        return request.Choice("state", StateNames) switch
+        {
+            null => [],
+            OpenStates => ChangeStates.Open,
+            var name => [QueryParameters.MemberOf<ChangeState>(name)],
+        };
     }
 }

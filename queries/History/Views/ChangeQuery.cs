@@ -31,11 +31,12 @@ public sealed class ChangeQuery(AuditIndex index)
 {
     private const int MaxCandidates = 20;
 
-    /// <param name="id">An id or a prefix of it.</param>
+    /// <param name="request">Its parameter <c>id</c> is an id or a prefix of it.</param>
     /// <returns>Null if the log has no such change that the viewer may see.</returns>
-    public ChangeView? Run(Viewer viewer, string id, ListRequest list)
+    public ChangeView? Run(ViewRequest request)
     {
-        var empty = new ChangeView(id, index.StatusFor(viewer));
+        var viewer = request.Viewer;
+        var empty = new ChangeView(request.Route("id"), index.StatusFor(viewer));
         var view = index.Read(store => Find(store, viewer, empty));
         if (view.Change is not { } change)
             return view.Candidates.IsEmpty && view.Index.State == AuditIndexState.Live ? null : view;
@@ -48,7 +49,7 @@ public sealed class ChangeQuery(AuditIndex index)
         return view with
         {
             Change = index.WithLiveState(change),
-            Timeline = QueryParameters.PageOf(list, (skip, take) => index.Events(viewer, events, skip, take)),
+            Timeline = QueryParameters.PageOf(request.List, (skip, take) => index.Events(viewer, events, skip, take)),
         };
     }
 

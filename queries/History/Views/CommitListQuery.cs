@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Lists;
 
 namespace GitOpsKafka.Queries.History.Views;
@@ -15,19 +14,19 @@ public sealed record CommitListView(
 /// <summary>Lists the commits that the reconcilers have read. Thread-safe.</summary>
 public sealed class CommitListQuery(AuditIndex index)
 {
-    /// <param name="state">The name of a <see cref="CommitState"/>.</param>
-    /// <param name="source">The key of a source.</param>
-    public CommitListView Run(Viewer viewer, ListRequest list, string? state, string? source)
+    public CommitListView Run(ViewRequest request)
     {
+        var viewer = request.Viewer;
+        var state = request.Choice("state", [.. QueryParameters.NamesOf<CommitState>()]);
         var status = index.StatusFor(viewer);
         var filter = new CommitFilter
         {
-            Text = list.Search,
-            Namespace = list.Namespace,
-            State = QueryParameters.ParseEnum<CommitState>(nameof(state), state),
-            Source = QueryParameters.ParseResource(nameof(source), source),
+            Text = request.List.Search,
+            Namespace = request.List.Namespace,
+            State = state is null ? null : QueryParameters.MemberOf<CommitState>(state),
+            Source = QueryParameters.ParseResource(request, "source"),
         };
-        var commits = QueryParameters.PageOf(list, (skip, take) => index.Commits(viewer, filter, skip, take));
+        var commits = QueryParameters.PageOf(request.List, (skip, take) => index.Commits(viewer, filter, skip, take));
         return new CommitListView(commits, index.NamespacesFor(viewer), status);
     }
 }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History.Index;
 using GitOpsKafka.Queries.Lists;
 
@@ -35,12 +34,13 @@ public sealed class CommitQuery(AuditIndex index)
     /// <summary>
     /// Returns a view even for an unknown commit, because a commit status can link to it before its event has arrived.
     /// </summary>
-    /// <param name="sha">A hash or a prefix of it.</param>
-    /// <param name="state">Filters the changes; see <see cref="ChangeListQuery.StateNames"/>.</param>
-    public CommitView Run(Viewer viewer, string sha, ListRequest list, string? state)
+    /// <param name="request">Its parameter <c>sha</c> is a hash or a prefix of it.</param>
+    public CommitView Run(ViewRequest request)
     {
+        var viewer = request.Viewer;
+        var sha = request.Route("sha");
         QueryParameters.RequireHash(sha, "commit hash");
-        var states = ChangeListQuery.ParseStates(state);
+        var states = ChangeListQuery.ParseStates(request);
         var view = new CommitView(sha, index.StatusFor(viewer));
         var sources = index.Read(store => new CommitSearch(store, viewer).FindDetails(sha, MaxSources));
         var commits = sources.Select(source => source.Commit).DistinctBy(commit => commit.Sha).ToImmutableArray();
@@ -48,13 +48,13 @@ public sealed class CommitQuery(AuditIndex index)
             return view with { Candidates = commits };
 
         var all = new ChangeFilter { Commit = commits[0].Sha, IsSortedByAttention = true };
-        var filter = all with { Text = list.Search, Namespace = list.Namespace, States = states };
+        var filter = all with { Text = request.List.Search, Namespace = request.List.Namespace, States = states };
         return view with
         {
             Sha = commits[0].Sha,
             Commit = Merge([.. sources.Select(source => source.Commit)]),
             Sources = sources,
-            Changes = QueryParameters.PageOf(list, (skip, take) => index.Changes(viewer, filter, skip, take)),
+            Changes = QueryParameters.PageOf(request.List, (skip, take) => index.Changes(viewer, filter, skip, take)),
             WorstForClients = index.Read(store => new ChangeSearch(store, viewer).FindWorstForClients(all)),
         };
     }

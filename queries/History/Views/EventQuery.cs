@@ -32,12 +32,13 @@ public sealed class EventQuery(AuditIndex index)
     private const int MaxTextLength = 20_000;
 
     /// <returns>Null if the log has no such event that the viewer may see.</returns>
-    public EventView? Run(Viewer viewer, string id)
+    public EventView? Run(ViewRequest request)
     {
+        var id = request.Route("id");
         if (!ulong.TryParse(id, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var hash))
             return null;
-        var status = index.StatusFor(viewer);
-        var view = index.Read(store => Find(store, viewer, hash, status));
+        var status = index.StatusFor(request.Viewer);
+        var view = index.Read(store => Find(store, request.Viewer, hash, status));
         return view ?? (status.State == AuditIndexState.Live ? null : new EventView(null, status));
     }
 

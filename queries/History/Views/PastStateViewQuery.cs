@@ -32,21 +32,24 @@ public sealed class PastStateViewQuery(AuditIndex index, TimeProvider time)
 {
     private const int VersionsPerSide = 6;
 
-    /// <param name="resource">A key, or a part of one to search for.</param>
-    /// <param name="at">A timestamp, or a duration before now. Null means now.</param>
+    /// <param name="request">
+    /// Its parameter <c>resource</c> is a key, or a part of one to search for. The default of <c>at</c> is now.
+    /// </param>
     /// <returns>Null if the viewer may not read the resource.</returns>
-    public PastStateView? Run(Viewer viewer, string? resource, string? at, ListRequest list)
+    public PastStateView? Run(ViewRequest request)
     {
+        var viewer = request.Viewer;
+        var resource = request.Query("resource");
         var now = time.GetUtcNow();
-        var view = new PastStateView(QueryParameters.ParseTime(nameof(at), at, now) ?? now, index.StatusFor(viewer));
+        var view = new PastStateView(QueryParameters.ParseTime(request, "at", now) ?? now, index.StatusFor(viewer));
         // The clock of a worker can be slightly ahead, and links use the times of its events.
         if (view.At - now > TimeSpan.FromMinutes(5))
-            throw new InvalidQueryException($"at: \"{at}\" is in the future. Leave it empty for the current state.");
+            throw new InvalidQueryException("at: the time is in the future. Leave it empty for the current state.");
         if (!ResourceKey.TryParse(resource, out var key))
         {
             var candidates = index.Read(store => new PastStateSearch(store).FindResources(viewer, resource));
             if (resource is null || candidates.Count != 1)
-                return view with { Candidates = list.PageOf(candidates) };
+                return view with { Candidates = request.List.PageOf(candidates) };
             key = candidates[0];
         }
 
@@ -73,9 +76,7 @@ public sealed class PastStateViewQuery(AuditIndex index, TimeProvider time)
     private static ResourceKey WithKnownKind(ResourceKey key)
     {
         var kinds = ResourceKinds.All.Select(kind => kind.Name).ToList();
-        var known = kinds.Find(kind => kind.Equals(key.Kind, StringComparison.OrdinalIgnoreCase))
-            ?? throw QueryParameters.NotOneOf("the kind in resource", key.Kind, kinds);
-        return ResourceKey.Of(known, key.Namespace, key.Name);
+        return ResourceKey.Of(ViewRequest.OneOf("the kind in resource", key.Kind, kinds), key.Namespace, key.Name);
     }
 
     private ImmutableArray<ChangeItem> VersionsAround(Viewer viewer, ResourceKey key, DateTimeOffset at)

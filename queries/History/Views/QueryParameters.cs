@@ -17,27 +17,13 @@ public static class QueryParameters
     public static IEnumerable<string> NamesOf<T>()
         where T : struct, Enum => Enum.GetValues<T>().Select(NameOf);
 
-    /// <param name="otherNames">Further values that the caller accepts, for the error message.</param>
-    internal static T? ParseEnum<T>(string parameter, string? text, params IEnumerable<string> otherNames)
-        where T : struct, Enum
+    /// <summary>Returns the enum member that has a name from <see cref="NamesOf{T}"/>.</summary>
+    internal static T MemberOf<T>(string name)
+        where T : struct, Enum => Enum.GetValues<T>().First(value => NameOf(value) == name);
+
+    internal static DateTimeOffset? ParseTime(ViewRequest request, string parameter, DateTimeOffset now)
     {
-        if (text is null)
-            return null;
-        foreach (var value in Enum.GetValues<T>())
-        {
-            if (NameOf(value).Equals(text, StringComparison.OrdinalIgnoreCase))
-                return value;
-        }
-
-        throw NotOneOf(parameter, text, otherNames.Concat(NamesOf<T>()));
-    }
-
-    internal static InvalidQueryException NotOneOf(string parameter, string text, IEnumerable<string> values) =>
-        new($"{parameter}: \"{text}\" is not valid. Use one of: {string.Join(", ", values)}.");
-
-    internal static DateTimeOffset? ParseTime(string parameter, string? text, DateTimeOffset now)
-    {
-        if (text is null)
+        if (request.Query(parameter) is not { } text)
             return null;
         return Durations.TryParse(text, now)?.ToUniversalTime()
             ?? throw new InvalidQueryException(
@@ -46,9 +32,9 @@ public static class QueryParameters
             );
     }
 
-    internal static ResourceKey? ParseResource(string parameter, string? text)
+    internal static ResourceKey? ParseResource(ViewRequest request, string parameter)
     {
-        if (text is null)
+        if (request.Query(parameter) is not { } text)
             return null;
         if (ResourceKey.TryParse(text, out var key))
             return key;

@@ -41,14 +41,15 @@ public sealed class VerificationQuery(AuditIndex index, VerificationMonitor moni
 {
     private const int MaxFindingLength = 600;
 
-    public VerificationView Run(Viewer viewer, int findingsPage, int chainsPage)
+    public VerificationView Run(ViewRequest request)
     {
+        var viewer = request.Viewer;
         var state = monitor.State;
         var summary = VerificationSummary.Of(state, index.StatusFor(viewer), time.GetUtcNow());
         var view = new VerificationView(summary, null, ProblemOf(state, viewer));
         if (!viewer.CanReadEverything || state.Result is not { } result)
             return view;
-        var findings = new ListRequest { Page = findingsPage }.PageOf(result.Report.Findings);
+        var findings = request.PageOf("page", result.Report.Findings);
         var details = new VerificationDetails(
             result.Report.Records,
             result.FullyReadAt,
@@ -59,7 +60,7 @@ public sealed class VerificationQuery(AuditIndex index, VerificationMonitor moni
                 finding.IsTampering
             )),
             result.OmittedFindings,
-            new ListRequest { Page = chainsPage }.PageOf(result.Report.Chains)
+            request.PageOf("chains", result.Report.Chains)
         );
         return view with { Details = details };
     }

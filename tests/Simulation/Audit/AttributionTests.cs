@@ -2,6 +2,7 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Views;
@@ -163,7 +164,7 @@ public sealed class AttributionTests : AuditScenario
         return JsonSerializer.Serialize<object[]>([
             index.Commits(viewer, new CommitFilter(), 0, 10_000),
             index.Changes(viewer, new ChangeFilter(), 0, 10_000),
-            events.Select(item => new EventQuery(index).Run(viewer, item.Id)).ToList(),
+            events.Select(item => new EventQuery(index).Run(new ViewRequest(viewer, _ => item.Id, _ => null))).ToList(),
         ]);
     }
 }

@@ -131,7 +131,5 @@ public sealed class ViewRouteTests
     }
 
     private static Task<UiTestHost> StartAsync(Func<ViewRequest, ViewError?> load) =>
-        UiTestHost.StartAsync(map: routes =>
-            routes.MapView<ErrorPage, TimeProvider, ViewError>("/view", (_, request) => load(request))
-        );
+        UiTestHost.StartAsync(map: routes => new ViewRoutes(routes).Map<ErrorPage, ViewError>("/view", load));
 }

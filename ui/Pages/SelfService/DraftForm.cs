@@ -1,27 +1,39 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using GitOpsKafka.Platform.Kinds.Topics.Templates;
+using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Topics;
-using GitOpsKafka.Ui.Views;
 
 namespace GitOpsKafka.Ui.Pages.SelfService;
 
 /// <summary>Reads the fields of the forms for new manifests, and collects their errors. Not thread-safe.</summary>
 internal sealed class DraftForm(ViewRequest request)
 {
+    private readonly List<string> _errors = [];
+
     public static ImmutableArray<string> Roles { get; } = ["producer", "consumer", "streams"];
 
-    public List<string> Errors { get; } = [];
+    public DraftView Topic(DraftQuery query) => WithErrors(query.Topic(request.Viewer, ReadRequest(), ReadTopic()));
 
-    public DraftRequest ReadRequest() => new(request.Query("target"), ReadPairs("labels"));
+    public DraftView Access(DraftQuery query) =>
+        WithErrors(query.Access(request.Viewer, ReadRequest(), request.Query("user"), ReadAccess()));
 
-    public TopicTemplate? ReadTopic()
+    /// <summary>
+    /// A half-typed value is an error in the form, and not a failed request. The form then has no manifest to copy,
+    /// because it would lack that value.
+    /// </summary>
+    private DraftView WithErrors(DraftView view) =>
+        _errors.Count == 0 ? view : view with { Errors = [.. _errors, .. view.Errors], Yaml = null, EditorUrl = null };
+
+    private DraftRequest ReadRequest() => new(request.Query("target"), ReadPairs("labels"));
+
+    private TopicTemplate? ReadTopic()
     {
         var settings = new TopicSettings();
         settings.AddConfig("config:", ReadPairs("config"));
         settings.AddRetention("retention:", request.Query("retention"));
         settings.AddRetentionBytes("retentionBytes:", request.Query("retentionBytes"));
-        Errors.AddRange(settings.Errors);
+        _errors.AddRange(settings.Errors);
 
         return request.Query("name") is { } name
             ? new TopicTemplate(name)
@@ -33,11 +45,11 @@ internal sealed class DraftForm(ViewRequest request)
             : null;
     }
 
-    public AccessTemplate ReadAccess()
+    private AccessTemplate ReadAccess()
     {
         var role = request.Query("role") ?? Roles[0];
         if (!Roles.Contains(role))
-            Errors.Add($"role: must be one of {string.Join(", ", Roles)}");
+            _errors.Add($"role: must be one of {string.Join(", ", Roles)}");
 
         return new AccessTemplate((AccessRole)Math.Max(Roles.IndexOf(role), 0), ReadTopics("topics"))
         {
@@ -60,7 +72,7 @@ internal sealed class DraftForm(ViewRequest request)
             if (item.Split('=', 2) is [{ Length: > 0 } key, var value])
                 pairs[key] = value;
             else
-                Errors.Add($"{field}: \"{item}\" must have the form key=value");
+                _errors.Add($"{field}: \"{item}\" must have the form key=value");
         }
         return pairs;
     }
@@ -70,7 +82,7 @@ internal sealed class DraftForm(ViewRequest request)
         if (int.TryParse(request.Query(field), NumberStyles.None, CultureInfo.InvariantCulture, out var count))
             return count;
         if (request.Query(field) is not null)
-            Errors.Add($"{field}: must be a whole number");
+            _errors.Add($"{field}: must be a whole number");
         return null;
     }
 }
