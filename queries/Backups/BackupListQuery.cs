@@ -11,11 +11,11 @@ public sealed class BackupListQuery(LiveResources resources)
     protected override IReadOnlyDictionary<string, Func<BackupColumns, IComparable?>> SortKeys { get; } =
         new Dictionary<string, Func<BackupColumns, IComparable?>>
         {
-            ["checkpoint"] = backup => backup.LastCheckpointAt,
-            ["topics"] = backup => backup.Topics,
-            ["lag"] = backup => backup.LagRecords,
-            ["gaps"] = backup => backup.Gaps,
-            ["drill"] = backup => backup.LastDrill?.FinishedAt,
+            ["checkpoint"] = backup => backup.Status.LastRecoverablePoint?.Time,
+            ["topics"] = backup => backup.Status.Topics,
+            ["lag"] = backup => backup.Status.LagRecords,
+            ["gaps"] = backup => backup.Status.GapCount,
+            ["drill"] = backup => backup.Status.LastDrill?.FinishedAt,
         };
 
     protected override BackupColumns Describe(Viewer viewer, KafkaBackup resource, ResourceEntry entry) =>
@@ -24,22 +24,8 @@ public sealed class BackupListQuery(LiveResources resources)
 
 /// <summary>The key figures of a backup. A null value has not been reported. Immutable.</summary>
 /// <param name="IsRecoveryPointHealthy">False if the last checkpoint is overdue or has a warning.</param>
-public sealed record BackupColumns(
-    DateTimeOffset? LastCheckpointAt,
-    bool IsRecoveryPointHealthy,
-    int? Topics,
-    long? LagRecords,
-    int? Gaps,
-    DrillStatus? LastDrill
-)
+public sealed record BackupColumns(KafkaBackupStatus Status, bool IsRecoveryPointHealthy)
 {
     internal static BackupColumns Of(KafkaBackup backup, ResourceEntry entry) =>
-        new(
-            backup.Status?.LastRecoverablePoint?.Time,
-            !entry.Live.IsCondition("RecoveryPointHealthy", "False"),
-            backup.Status?.Topics,
-            backup.Status?.LagRecords,
-            backup.Status?.GapCount,
-            backup.Status?.LastDrill
-        );
+        new(backup.Status ?? new KafkaBackupStatus(), !entry.Live.IsCondition("RecoveryPointHealthy", "False"));
 }

@@ -28,16 +28,11 @@ public sealed class BackupQuery(ResourceViewQuery views, LiveResources resources
             _ => null,
         };
 
-    private static RestoreDetails Describe(KafkaRestore restore) =>
-        new(RestoreColumns.Of(restore), restore.Spec.Topics, restore.Spec.Groups, restore.Status?.Warnings ?? [])
-        {
-            Location = LocationOf(restore.Spec.Storage ?? restore.Status?.Source?.Storage),
-            Point = restore.Status?.Point,
-            RestoredTopics = restore.Status?.Topics,
-            RestoredGroups = restore.Status?.Groups,
-            TotalBytes = restore.Status?.TotalBytes,
-            IsFenced = restore.Status?.Fenced == true,
-        };
+    private static RestoreDetails Describe(KafkaRestore restore)
+    {
+        var location = LocationOf(restore.Spec.Storage ?? restore.Status?.Source?.Storage);
+        return new RestoreDetails(RestoreColumns.Of(restore), restore.Spec.Topics, restore.Spec.Groups, location);
+    }
 
     private BackupDetails Describe(Viewer viewer, KafkaBackup backup, ResourceEntry entry)
     {
@@ -48,10 +43,6 @@ public sealed class BackupQuery(ResourceViewQuery views, LiveResources resources
             Retention = spec.Retention,
             IsEncrypted = spec.Encryption is not null,
             DrillInterval = spec.Drill?.Interval,
-            Partitions = backup.Status?.Partitions,
-            FirstPoint = backup.Status?.FirstRecoverablePoint,
-            LastPoint = backup.Status?.LastRecoverablePoint,
-            Gaps = backup.Status?.Gaps ?? [],
             Restores = [.. RestoresOf(viewer, backup.Key).Take(MaxRestores)],
         };
     }
@@ -83,15 +74,6 @@ public sealed record BackupDetails(BackupColumns Figures, NameSelection Topics, 
     /// <summary>Null if no drills are scheduled.</summary>
     public string? DrillInterval { get; init; }
 
-    public int? Partitions { get; init; }
-
-    public RecoveryPoint? FirstPoint { get; init; }
-
-    public RecoveryPoint? LastPoint { get; init; }
-
-    /// <summary>The latest gaps.</summary>
-    public IReadOnlyList<GapStatus> Gaps { get; init; } = [];
-
     /// <summary>The latest restores from this backup, newest first.</summary>
     public ImmutableArray<ResourceRow<RestoreColumns>> Restores { get; init; } = [];
 }
@@ -101,20 +83,5 @@ public sealed record RestoreDetails(
     RestoreColumns Figures,
     NameSelection Topics,
     NameSelection Groups,
-    IReadOnlyList<string> Warnings
-)
-{
-    public string? Location { get; init; }
-
-    /// <summary>The newest checkpoint that is restored.</summary>
-    public RecoveryPoint? Point { get; init; }
-
-    public int? RestoredTopics { get; init; }
-
-    public int? RestoredGroups { get; init; }
-
-    public long? TotalBytes { get; init; }
-
-    /// <summary>Whether the ACLs of the restore deny clients access to the topics.</summary>
-    public bool IsFenced { get; init; }
-}
+    string? Location
+);

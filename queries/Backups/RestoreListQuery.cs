@@ -14,8 +14,8 @@ public sealed class RestoreListQuery(LiveResources resources)
         {
             ["backup"] = restore => restore.Backup,
             ["phase"] = restore => restore.Phase,
-            ["records"] = restore => restore.RestoredRecords,
-            ["started"] = restore => restore.StartedAt,
+            ["records"] = restore => restore.Status.RestoredRecords,
+            ["started"] = restore => restore.Status.StartedAt,
         };
 
     protected override RestoreColumns Describe(Viewer viewer, KafkaRestore resource, ResourceEntry entry) =>
@@ -26,36 +26,19 @@ public sealed class RestoreListQuery(LiveResources resources)
 
 /// <summary>The progress of a restore. A null value has not been reported. Immutable.</summary>
 /// <param name="Backup">The name of the KafkaBackup; null if the restore names a storage location.</param>
-public sealed record RestoreColumns(
-    string? Backup,
-    RestorePhase Phase,
-    long? RestoredRecords,
-    long? TotalRecords,
-    DateTimeOffset? StartedAt,
-    DateTimeOffset? FinishedAt
-)
+public sealed record RestoreColumns(string? Backup, KafkaRestoreStatus Status)
 {
-    /// <summary>The number of ranges of offsets that a damaged backup could not provide.</summary>
-    public int? MissingRanges { get; init; }
+    public RestorePhase Phase => Status.Phase ?? RestorePhase.Pending;
 
     public StatusLevel Level =>
         Phase switch
         {
-            RestorePhase.Completed => MissingRanges > 0 ? StatusLevel.Error : StatusLevel.Success,
+            RestorePhase.Completed => Status.MissingRanges > 0 ? StatusLevel.Error : StatusLevel.Success,
             RestorePhase.Failed => StatusLevel.Error,
             _ => StatusLevel.Neutral,
         };
 
+    /// <summary>The recorded source is omitted, because it is a copy of a spec and is not redacted.</summary>
     internal static RestoreColumns Of(KafkaRestore restore) =>
-        new(
-            restore.Spec.BackupRef?.Name,
-            restore.Status?.Phase ?? RestorePhase.Pending,
-            restore.Status?.RestoredRecords,
-            restore.Status?.TotalRecords,
-            restore.Status?.StartedAt,
-            restore.Status?.FinishedAt
-        )
-        {
-            MissingRanges = restore.Status?.MissingRanges,
-        };
+        new(restore.Spec.BackupRef?.Name, (restore.Status ?? new KafkaRestoreStatus()) with { Source = null });
 }

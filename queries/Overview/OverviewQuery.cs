@@ -65,16 +65,12 @@ public sealed class OverviewQuery(LiveResources resources, AttentionScanner scan
             );
     }
 
-    private ImmutableArray<KindTotal> CountByKind(Viewer viewer) =>
+    private ImmutableArray<KindCount> CountByKind(Viewer viewer) =>
         [
             .. from kind in ResourceKinds.All
             let entries = resources.List(viewer, kind.Name).ToList()
             where entries.Count > 0 || resources.ProblemOf(kind.Name) is null
-            select new KindTotal(
-                kind.Name,
-                entries.Count,
-                entries.Count(entry => entry.State.Level == StatusLevel.Success)
-            ),
+            select KindCount.Of(kind.Name, entries),
         ];
 
     private Dictionary<string, int> CountBySourceLabel(Viewer viewer) =>

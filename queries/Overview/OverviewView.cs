@@ -8,12 +8,13 @@ using GitOpsKafka.Queries.Sla;
 namespace GitOpsKafka.Queries.Overview;
 
 /// <summary>The state of everything that a viewer may read. Immutable.</summary>
+/// <param name="Totals">A kind that the console cannot read has no entry.</param>
 /// <param name="Clusters">Those that need attention come first.</param>
 /// <param name="Sources">Those that need attention come first.</param>
 /// <param name="Attention">The most urgent resources.</param>
 /// <param name="OpenChanges">The changes in progress; null if the audit log is not available.</param>
 public sealed record OverviewView(
-    ImmutableArray<KindTotal> Totals,
+    ImmutableArray<KindCount> Totals,
     PagedList<ClusterOverview> Clusters,
     PagedList<SourceOverview> Sources,
     Slice<AttentionItem> Attention,
@@ -28,9 +29,6 @@ public sealed record OverviewView(
     /// <summary>The number of further clusters, of which the viewer sees only the part of a tenant.</summary>
     public int GrantedClusters { get; init; }
 }
-
-/// <summary>The number of resources of a kind. A kind that the console cannot read has no entry.</summary>
-public sealed record KindTotal(string Kind, int Total, int Ready);
 
 /// <param name="Version">The Kafka version that the nodes run; null until they report one.</param>
 /// <param name="Topics">The number of KafkaTopics; null if the viewer or the console cannot read them.</param>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Groups;
 using GitOpsKafka.Queries.Lists;
@@ -29,14 +30,5 @@ public sealed record TopicDetails(
     public bool OmitsGroups { get; init; }
 }
 
-/// <param name="Leader">Null while the partition has no leader.</param>
 /// <param name="Bytes">The size of the largest replica; null if it is unknown.</param>
-public sealed record PartitionRow(
-    int Id,
-    int? Leader,
-    ImmutableArray<int> Replicas,
-    ImmutableArray<int> InSyncReplicas,
-    long? Bytes,
-    string State,
-    StatusLevel Level
-);
+public sealed record PartitionRow(PartitionView Partition, long? Bytes, string State, StatusLevel Level);

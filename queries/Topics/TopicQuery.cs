@@ -39,19 +39,9 @@ public sealed class TopicQuery(
             .PageOf("partitionPage", layout.PartitionsOf(topic), PageSize)
             .Map(health =>
             {
-                var partition = health.Partition;
-                var id = new PartitionId(topic, partition.Id);
+                var id = new PartitionId(topic, health.Partition.Id);
                 var (name, level) = Classify(health, moving.Contains(id));
-                var bytes = state.Disks.Value?.BytesOf(id);
-                return new PartitionRow(
-                    partition.Id,
-                    partition.Leader,
-                    partition.Replicas,
-                    partition.InSyncReplicas,
-                    bytes,
-                    name,
-                    level
-                );
+                return new PartitionRow(health.Partition, state.Disks.Value?.BytesOf(id), name, level);
             });
     }
 
