@@ -1,3 +1,5 @@
+using GitOpsKafka.Adapters.Kubernetes;
+
 namespace GitOpsKafka.Reconciler.Loop;
 
 /// <summary>
@@ -6,22 +8,18 @@ namespace GitOpsKafka.Reconciler.Loop;
 /// </summary>
 public sealed class WakeUpSignal(TimeProvider time)
 {
-    private readonly Lock _gate = new();
-    private TaskCompletionSource _signal = CreateSignal();
+    private readonly ChangeSignal _signal = new();
+    private long _consumedVersion;
     private Task? _pendingWait;
 
-    public void Signal()
-    {
-        lock (_gate)
-            _signal.TrySetResult();
-    }
+    public void Signal() => _signal.Raise();
 
     /// <summary>Waits for a signal and consumes it, or waits until the timeout expires.</summary>
     /// <returns>True after a signal; false after the timeout.</returns>
     public async Task<bool> WaitAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
         // All waits share one task until a signal arrives. Otherwise, each poll without a signal would leak a task.
-        _pendingWait ??= WaitForSignalAsync();
+        _pendingWait ??= _signal.WaitAsync(_consumedVersion, CancellationToken.None);
         // Timers drop fractions of a millisecond, so a caller that waits until a deadline would spin just before it.
         var roundedUp = TimeSpan.FromMilliseconds(Math.Ceiling(timeout.TotalMilliseconds));
         try
@@ -35,23 +33,7 @@ public sealed class WakeUpSignal(TimeProvider time)
         }
 
         _pendingWait = null;
-        lock (_gate)
-            _signal = CreateSignal();
+        _consumedVersion = _signal.Version;
         return true;
     }
-
-    /// <summary>
-    /// Awaits the signal in a separate method, so that <see cref="WaitAsync"/> resumes in its caller's context and not
-    /// on the thread pool.
-    /// </summary>
-    private async Task WaitForSignalAsync() => await CurrentSignal().Task;
-
-    private TaskCompletionSource CurrentSignal()
-    {
-        lock (_gate)
-            return _signal;
-    }
-
-    // The waiter resumes on its own scheduler and never inside Signal.
-    private static TaskCompletionSource CreateSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 }
