@@ -24,9 +24,10 @@ internal sealed class SourceReader(GitSourceOptions options, ManifestReading rea
         var renders = isTrusted ? _renderer.Render(selection.Jobs, cancellationToken) : [];
         errors.AddRange(renders.SelectMany(render => render.Result.Errors.Concat(render.Result.Rewritten)));
 
+        var outputs = renders.Where(render => render.Result.Errors.Count == 0);
         var sources = selection
-            .PlainFiles.Select(ManifestSource.Of)
-            .Concat(renders.Where(render => render.Result.Errors.Count == 0).Select(ManifestSource.Of))
+            .PlainFiles.Select(file => new ManifestSource(file))
+            .Concat(outputs.Select(render => new ManifestSource(render.Job.Marker, render)))
             .ToList();
         // A well-formed Git tree lists plain files in this order already.
         if (sources.Skip(1).Where((source, previous) => CompareNames(sources[previous], source) >= 0).Any())
