@@ -1,7 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Net.Sockets;
 using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Git.Protocol;
 
 namespace GitOpsKafka.Reconciler.Git;
@@ -15,36 +14,23 @@ internal sealed class DaemonRemote(GitUrl url) : IGitRemote
     private bool _hasFetched;
 
     [SuppressMessage("Usage", "VSTHRD002", Justification = "The Git thread has no synchronization context.")]
-    public Stream Open(CancellationToken cancellationToken)
+    public void Open(CancellationToken cancellationToken)
     {
         var server = url.ToEndpoint();
-        try
-        {
-            var connecting = _client.ConnectAsync(server.Host, server.Port ?? DefaultPort, cancellationToken);
-            connecting.AsTask().GetAwaiter().GetResult();
-        }
-        catch (SocketException failure)
-        {
-            throw new DesiredSourceException(
-                GitReason.Unreachable,
-                $"{url.Text}: the server cannot be reached: {failure.Message}: check host, port and network policy",
-                failure
-            );
-        }
-
+        var connecting = _client.ConnectAsync(server.Host, server.Port ?? DefaultPort, cancellationToken);
+        connecting.AsTask().GetAwaiter().GetResult();
         var host = server.Port is { } port ? $"{server.Host}:{port}" : server.Host;
-        var stream = _client.GetStream();
-        stream.Write(PacketLine.Encode($"git-upload-pack {server.Path}\0host={host}\0"));
-        return stream;
+        _client.GetStream().Write(PacketLine.Encode($"git-upload-pack {server.Path}\0host={host}\0"));
     }
 
-    public Stream Send(byte[] request, CancellationToken cancellationToken)
+    public void Send(byte[] request, CancellationToken cancellationToken)
     {
         _hasFetched = true;
-        var stream = _client.GetStream();
-        stream.Write(request);
-        return stream;
+        _client.GetStream().Write(request);
     }
+
+    public ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken) =>
+        _client.GetStream().ReadAsync(buffer, cancellationToken);
 
     public void Dispose()
     {

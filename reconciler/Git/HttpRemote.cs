@@ -18,6 +18,7 @@ internal sealed class HttpRemote : IGitRemote
     private readonly GitAccess _access;
     private readonly HttpClient _client;
     private HttpResponseMessage? _response;
+    private Stream _body = Stream.Null;
 
     // One connection for each poll: polls are rare, and a rotated CA or address takes effect immediately.
     public HttpRemote(GitAccess access)
@@ -26,43 +27,51 @@ internal sealed class HttpRemote : IGitRemote
         _client = new HttpClient(CreateHandler(access)) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
-    public Stream Open(CancellationToken cancellationToken) =>
+    public void Open(CancellationToken cancellationToken) =>
         Exchange(CreateRequest(HttpMethod.Get, $"info/refs?service={Service}"), "advertisement", cancellationToken);
 
-    public Stream Send(byte[] request, CancellationToken cancellationToken)
+    public void Send(byte[] request, CancellationToken cancellationToken)
     {
         var message = CreateRequest(HttpMethod.Post, Service);
         message.Content = new ByteArrayContent(request);
         message.Content.Headers.ContentType = new MediaTypeHeaderValue($"application/x-{Service}-request");
-        return Exchange(message, "result", cancellationToken);
+        Exchange(message, "result", cancellationToken);
     }
+
+    public ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken) =>
+        _body.ReadAsync(buffer, cancellationToken);
 
     public void Dispose()
     {
+        _body.Dispose();
         _response?.Dispose();
         _client.Dispose();
     }
 
     [SuppressMessage("Usage", "VSTHRD002", Justification = "The Git thread has no synchronization context.")]
-    private Stream Exchange(HttpRequestMessage request, string expected, CancellationToken cancellationToken)
+    private void Exchange(HttpRequestMessage request, string expected, CancellationToken cancellationToken)
     {
         try
         {
             // A response that is read to its end frees the connection for the next request.
-            _response
-                ?.Content.ReadAsStream(cancellationToken)
-                .ReadAtLeastAsync(new byte[1], 1, throwOnEndOfStream: false, cancellationToken)
-                .AsTask()
-                .GetAwaiter()
-                .GetResult();
+            ReadAsync(new byte[1], cancellationToken).AsTask().GetAwaiter().GetResult();
             _response?.Dispose();
             _response = _client.Send(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
             EnsureGitResponse($"application/x-{Service}-{expected}", _response);
-            return _response.Content.ReadAsStream(cancellationToken);
+            _body = _response.Content.ReadAsStream(cancellationToken);
         }
         catch (HttpRequestException failure)
+            when (failure.HttpRequestError is HttpRequestError.SecureConnectionError
+                || failure.InnerException is AuthenticationException
+            )
         {
-            throw Translate(failure);
+            throw new DesiredSourceException(
+                GitReason.CertificateInvalid,
+                $"{_access.Url.Text}: the server's certificate is not trusted: "
+                    + $"{failure.InnerException?.Message ?? failure.Message}: "
+                    + "add its CA to CaFile or to spec.trustedCertificates of the GitSource, or fix the certificate",
+                failure
+            );
         }
     }
 
@@ -123,21 +132,4 @@ internal sealed class HttpRemote : IGitRemote
         var target = GitUrl.Strip(response.Headers.Location?.ToString() ?? "an unspecified location");
         return target.EndsWith("/info/refs", StringComparison.Ordinal) ? target[..^"/info/refs".Length] : target;
     }
-
-    private DesiredSourceException Translate(HttpRequestException failure) =>
-        failure.HttpRequestError is HttpRequestError.SecureConnectionError
-        || failure.InnerException is AuthenticationException
-            ? new(
-                GitReason.CertificateInvalid,
-                $"{_access.Url.Text}: the server's certificate is not trusted: "
-                    + $"{failure.InnerException?.Message ?? failure.Message}: "
-                    + "add its CA to CaFile or to spec.trustedCertificates of the GitSource, or fix the certificate",
-                failure
-            )
-            : new(
-                GitReason.Unreachable,
-                $"{_access.Url.Text}: the server cannot be reached: {failure.Message}: "
-                    + "check host, port, network policy and proxy",
-                failure
-            );
 }

@@ -8,11 +8,15 @@ namespace GitOpsKafka.Reconciler.Git;
 /// </summary>
 internal interface IGitRemote : IDisposable
 {
-    /// <summary>Connects and returns the stream with the references. The connection owns the stream.</summary>
-    /// <exception cref="DesiredSourceException">The server is unreachable or denies access.</exception>
-    Stream Open(CancellationToken cancellationToken);
+    /// <summary>Connects, after which the list of references can be read.</summary>
+    /// <exception cref="DesiredSourceException">The server denies access or is not trusted.</exception>
+    void Open(CancellationToken cancellationToken);
 
-    /// <summary>Sends the fetch request and returns the response stream. The connection owns the stream.</summary>
-    /// <exception cref="DesiredSourceException">The server is unreachable or denies access.</exception>
-    Stream Send(byte[] request, CancellationToken cancellationToken);
+    /// <summary>Sends the fetch request, after which its response can be read.</summary>
+    /// <exception cref="DesiredSourceException">The server denies access or is not trusted.</exception>
+    void Send(byte[] request, CancellationToken cancellationToken);
+
+    /// <summary>Reads the next bytes of the current response.</summary>
+    /// <returns>The number of bytes, which is 0 at the end of the response.</returns>
+    ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken);
 }

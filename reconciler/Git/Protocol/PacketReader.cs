@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 
 namespace GitOpsKafka.Reconciler.Git.Protocol;
@@ -7,8 +6,8 @@ namespace GitOpsKafka.Reconciler.Git.Protocol;
 /// Reads pkt-lines from a response of a Git server. Blocks. Not thread-safe.
 /// See https://git-scm.com/docs/protocol-common.
 /// </summary>
-/// <param name="onReceived">Called with the byte count whenever data arrives. It may throw to stop the read.</param>
-internal sealed class PacketReader(Stream stream, Action<int> onReceived, CancellationToken cancellationToken)
+/// <param name="read">Reads the next bytes, and returns their number or 0 at the end. It may throw to stop.</param>
+internal sealed class PacketReader(Func<Memory<byte>, int> read)
 {
     private const int HeaderLength = 4;
 
@@ -58,16 +57,13 @@ internal sealed class PacketReader(Stream stream, Action<int> onReceived, Cancel
         } while (Fill());
     }
 
-    [SuppressMessage("Usage", "VSTHRD002", Justification = "Only the asynchronous read can be canceled.")]
     private bool Fill()
     {
         _buffer.AsSpan(_start.._end).CopyTo(_buffer);
         _end -= _start;
         _start = 0;
-        var count = stream.ReadAsync(_buffer.AsMemory(_end), cancellationToken).AsTask().GetAwaiter().GetResult();
-        cancellationToken.ThrowIfCancellationRequested();
+        var count = read(_buffer.AsMemory(_end));
         _end += count;
-        onReceived(count);
         return count > 0;
     }
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Net.Sockets;
 using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Ports;
@@ -41,7 +42,8 @@ internal sealed class UploadPackClient(
         _advertisement ??= Exchange(() =>
         {
             _remote = connect();
-            var reader = NewReader(_remote.Open(cancellationToken), MaxAdvertisementBytes, () =>
+            _remote.Open(cancellationToken);
+            var reader = NewReader(_remote, MaxAdvertisementBytes, () =>
                 new FormatException($"the list of references is larger than {MaxAdvertisementBytes} bytes")
             );
             try
@@ -68,8 +70,8 @@ internal sealed class UploadPackClient(
         {
             return Exchange(() =>
             {
-                var response = _remote!.Send(body, cancellationToken);
-                var reader = NewReader(response, maxBytes, () => GitFailure.TooLarge(url, maxBytes));
+                _remote!.Send(body, cancellationToken);
+                var reader = NewReader(_remote, maxBytes, () => GitFailure.TooLarge(url, maxBytes));
                 return FetchResponse.Read(reader, request, data => Write(pack, data));
             });
         }
@@ -86,18 +88,18 @@ internal sealed class UploadPackClient(
         _advertisement = null;
     }
 
-    private PacketReader NewReader(Stream stream, long maxBytes, Func<Exception> tooLarge)
+    [SuppressMessage("Usage", "VSTHRD002", Justification = "Only the asynchronous read can be canceled.")]
+    private PacketReader NewReader(IGitRemote remote, long maxBytes, Func<Exception> tooLarge)
     {
         var total = 0L;
-        void OnReceived(int count)
+        return new PacketReader(buffer =>
         {
+            var count = remote.ReadAsync(buffer, cancellationToken).AsTask().GetAwaiter().GetResult();
+            cancellationToken.ThrowIfCancellationRequested();
             stall.Restart();
             total += count;
-            if (total > maxBytes)
-                throw tooLarge();
-        }
-
-        return new PacketReader(stream, OnReceived, cancellationToken);
+            return total <= maxBytes ? count : throw tooLarge();
+        });
     }
 
     // Translated here, so that a full disk is not reported as a broken connection.
@@ -145,12 +147,11 @@ internal sealed class UploadPackClient(
                 failure
             );
         }
-        catch (Exception failure)
-            when (failure is IOException or SocketException or SshException or ObjectDisposedException)
+        catch (Exception failure) when (IsConnectionFailure(failure))
         {
             throw Failure(
                 GitReason.Unreachable,
-                $"the connection failed: {failure.Message}: check the server and the network if this persists",
+                $"the connection failed: {failure.Message}: check host, port, network policy and proxy",
                 failure
             );
         }
@@ -159,6 +160,11 @@ internal sealed class UploadPackClient(
             stall.Stop();
         }
     }
+
+    /// <summary>SSH.NET reports a port that is out of range as an invalid argument.</summary>
+    private bool IsConnectionFailure(Exception failure) =>
+        failure is IOException or SocketException or HttpRequestException or SshException or ObjectDisposedException
+        || (url.IsSsh && failure is ArgumentOutOfRangeException);
 
     private static string ReasonOf(string message)
     {

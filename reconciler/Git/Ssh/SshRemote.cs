@@ -1,5 +1,5 @@
-using System.Net.Sockets;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Reconciler.Git.Protocol;
 using Renci.SshNet;
 using Renci.SshNet.Common;
 
@@ -12,6 +12,9 @@ namespace GitOpsKafka.Reconciler.Git.Ssh;
 /// </summary>
 internal sealed class SshRemote(GitAccess access) : IGitRemote
 {
+    // SSH.NET buffers everything that the server sends, whether or not it is read.
+    private const int MaxBufferedBytes = 64 << 20;
+
     private readonly Lock _closing = new();
     private SshClient? _client;
     private SshCommand? _command;
@@ -19,7 +22,7 @@ internal sealed class SshRemote(GitAccess access) : IGitRemote
 
     private string Url => access.Url.Text;
 
-    public Stream Open(CancellationToken cancellationToken)
+    public void Open(CancellationToken cancellationToken)
     {
         var login = access.Ssh
             ?? throw new DesiredSourceException(
@@ -34,7 +37,6 @@ internal sealed class SshRemote(GitAccess access) : IGitRemote
             cancellationToken.Register(Dispose);
             _ = _command.ExecuteAsync(CancellationToken.None);
             _input = OpenInput(_command);
-            return new SshResponseStream(_command);
         }
         catch (SshAuthenticationException failure)
         {
@@ -44,23 +46,13 @@ internal sealed class SshRemote(GitAccess access) : IGitRemote
                 failure
             );
         }
-        catch (Exception failure) when (failure is SshException or SocketException or ArgumentOutOfRangeException)
-        {
-            throw new DesiredSourceException(
-                GitReason.Unreachable,
-                $"{Url}: the server cannot be reached: {failure.Message}: check host, port and network policy",
-                failure
-            );
-        }
     }
 
-    public Stream Send(byte[] request, CancellationToken cancellationToken)
-    {
-        if (_command is not { } command || _input is not { } input)
-            throw new InvalidOperationException("the connection is not open");
-        input.Write(request);
-        return new SshResponseStream(command);
-    }
+    public void Send(byte[] request, CancellationToken cancellationToken) => _input!.Write(request);
+
+    /// <summary>Blocks until data arrives or the command exits.</summary>
+    public ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken) =>
+        ValueTask.FromResult(Read(_command!, buffer.Span));
 
     public void Dispose()
     {
@@ -70,6 +62,23 @@ internal sealed class SshRemote(GitAccess access) : IGitRemote
             _command?.Dispose();
             _client?.Dispose();
         }
+    }
+
+    private static int Read(SshCommand command, Span<byte> buffer)
+    {
+        if (command.OutputStream.Length + command.ExtendedOutputStream.Length > MaxBufferedBytes)
+            throw new DesiredSourceException(
+                GitReason.RepositoryTooLarge,
+                $"the server sent {MaxBufferedBytes} bytes faster than they could be stored: "
+                    + "move large files out of the repository, or use https://"
+            );
+        var count = command.OutputStream.Read(buffer);
+        if (count > 0 || buffer.IsEmpty || command.ExtendedOutputStream.Length == 0)
+            return count;
+        // A server that ends the command early, as for a key without access, says why on the standard error.
+        var error = new byte[command.ExtendedOutputStream.Length];
+        command.ExtendedOutputStream.ReadExactly(error);
+        throw GitServerException.From(error);
     }
 
     private static Stream OpenInput(SshCommand command)

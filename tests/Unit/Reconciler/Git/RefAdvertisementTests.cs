@@ -109,8 +109,11 @@ public sealed class RefAdvertisementTests
     private static RefAdvertisement Read(params string?[] lines) =>
         RefAdvertisement.Read(CreateReader(EncodePackets(lines)));
 
-    private static PacketReader CreateReader(byte[] bytes) =>
-        new(new MemoryStream(bytes), _ => { }, CancellationToken.None);
+    private static PacketReader CreateReader(byte[] bytes)
+    {
+        var stream = new MemoryStream(bytes);
+        return new PacketReader(buffer => stream.Read(buffer.Span));
+    }
 
     private static byte[] EncodePackets(params string?[] lines) =>
         Encoding.UTF8.GetBytes(
