@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Planning;
@@ -60,7 +61,7 @@ public sealed class GitDesiredSource : IDesiredSource, IDisposable
             ClosingToken = _closing.Token,
             Guard = _guard,
         };
-        _thread = new GitThread("git " + Key.Name, ReleaseCopy);
+        _thread = new GitThread("git " + Key.Name);
         _sequence = sequence;
         _depth = new FetchDepth(_options.FetchDepth);
     }
@@ -127,12 +128,17 @@ public sealed class GitDesiredSource : IDesiredSource, IDisposable
         }
     }
 
-    /// <summary>Stops the Git thread and unlocks the local copy. Call it after the last read.</summary>
+    /// <summary>
+    /// Unlocks the local copy after the running work, and waits up to one second for that. Call it after the last read.
+    /// </summary>
+    [SuppressMessage("Usage", "VSTHRD002", Justification = "The Git thread has no synchronization context.")]
     public void Dispose()
     {
-        if (!_closing.IsCancellationRequested)
-            _closing.Cancel();
-        _thread.Dispose();
+        // The service container disposes a service once for each type that it is registered as.
+        if (_closing.IsCancellationRequested)
+            return;
+        _closing.Cancel();
+        Task.WaitAny([_thread.RunAsync(ReleaseCopy, CancellationToken.None)], TimeSpan.FromSeconds(1));
         _closing.Dispose();
         _readLock.Dispose();
     }
@@ -168,7 +174,7 @@ public sealed class GitDesiredSource : IDesiredSource, IDisposable
         return true;
     }
 
-    private void ReleaseCopy()
+    private bool ReleaseCopy()
     {
         using var copy = _copy;
         try
@@ -180,6 +186,8 @@ public sealed class GitDesiredSource : IDesiredSource, IDisposable
         {
             _logger.CopyNotRemoved(_url.Text, copy!.Directory, failure.Message);
         }
+
+        return copy is not null;
     }
 
     private IGitRemote Connect(GitAccess access) =>

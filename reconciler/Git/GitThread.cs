@@ -1,27 +1,19 @@
-using System.Collections.Concurrent;
-using System.Diagnostics;
-
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>
-/// A named thread that runs blocking libgit2 work in order, so that a slow server does not occupy a thread pool thread.
-/// It is a background thread, so it never keeps the process alive.
+/// Runs blocking libgit2 work in order on a named thread, so that a slow server does not occupy a thread pool thread.
+/// It is a background thread that ends with the work, so it never keeps the process alive. Thread-safe.
 /// </summary>
-internal sealed class GitThread : IDisposable
+internal sealed class GitThread(string name)
 {
-    private readonly BlockingCollection<Action> _work = [];
+    // Without lazy cancellation, canceled work would let its successor start before its predecessor has ended.
+    private const TaskContinuationOptions InOrder =
+        TaskContinuationOptions.LongRunning
+        | TaskContinuationOptions.LazyCancellation
+        | TaskContinuationOptions.RunContinuationsAsynchronously;
 
-    private readonly Action _onExit;
-    private bool _isDisposed;
-    private readonly Thread _thread;
-
-    /// <param name="onExit">Runs on the thread after the last work item.</param>
-    public GitThread(string name, Action onExit)
-    {
-        _onExit = onExit;
-        _thread = new Thread(Run) { Name = name, IsBackground = true };
-        _thread.Start();
-    }
+    private readonly Lock _gate = new();
+    private Task _last = Task.CompletedTask;
 
     /// <summary>
     /// Queues the work behind all earlier work. When the token is canceled, the returned task is canceled immediately.
@@ -29,53 +21,17 @@ internal sealed class GitThread : IDisposable
     /// </summary>
     public Task<T> RunAsync<T>(Func<T> work, CancellationToken cancellationToken)
     {
-        var completion = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var span = Activity.Current;
-        _work.Add(() => Complete(completion, work, span, cancellationToken), cancellationToken);
-        return completion.Task.WaitAsync(cancellationToken);
-    }
-
-    /// <summary>
-    /// Stops accepting work and waits up to one second for the running work; after that, the thread exits on its own.
-    /// Further calls do nothing, because the service container disposes a service once for each type that it is
-    /// registered as.
-    /// </summary>
-    public void Dispose()
-    {
-        if (Interlocked.Exchange(ref _isDisposed, true))
-            return;
-        _work.CompleteAdding();
-        _thread.Join(TimeSpan.FromSeconds(1));
-    }
-
-    private static void Complete<T>(
-        TaskCompletionSource<T> completion,
-        Func<T> work,
-        Activity? span,
-        CancellationToken cancellationToken
-    )
-    {
-        try
+        lock (_gate)
         {
-            cancellationToken.ThrowIfCancellationRequested();
-            Activity.Current = span;
-            completion.TrySetResult(work());
-        }
-        catch (OperationCanceledException canceled)
-        {
-            completion.TrySetCanceled(canceled.CancellationToken);
-        }
-        catch (Exception failure)
-        {
-            completion.TrySetException(failure);
+            var next = _last.ContinueWith(_ => Run(work), cancellationToken, InOrder, TaskScheduler.Default);
+            _last = next;
+            return next.WaitAsync(cancellationToken);
         }
     }
 
-    private void Run()
+    private T Run<T>(Func<T> work)
     {
-        foreach (var action in _work.GetConsumingEnumerable())
-            action();
-        _onExit();
-        _work.Dispose();
+        Thread.CurrentThread.Name = name;
+        return work();
     }
 }
