@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Diagnostics;
 using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Ports;
@@ -47,25 +48,46 @@ internal sealed class HookReceiver(
         var hasToken = credentials.TokenMatches(secret);
         if (!hasToken && !credentials.HasSignature)
             return Reject(context, StatusCodes.Status401Unauthorized, WrongSecret);
-        var body = await HookBody.ReadAsync(context.Request, options.Value, time, context.RequestAborted);
-        return body switch
+        var limits = options.Value;
+        using var deadline = new CancellationTokenSource(limits.ReadTimeout, time);
+        using var reading = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, deadline.Token);
+        byte[]? body;
+        try
         {
-            HookBody.TooLarge => Reject(
+            body = await ReadBodyAsync(context.Request, limits.MaxBodyBytes, reading.Token);
+        }
+        catch (OperationCanceledException)
+            when (deadline.IsCancellationRequested && !context.RequestAborted.IsCancellationRequested)
+        {
+            var problem = $"the body did not arrive within {limits.ReadTimeout.TotalSeconds:0.#} s";
+            return Reject(context, StatusCodes.Status408RequestTimeout, problem);
+        }
+
+        if (body is null)
+            return Reject(
                 context,
                 StatusCodes.Status413PayloadTooLarge,
-                $"the body is larger than {options.Value.MaxBodyBytes} bytes"
-            ),
-            HookBody.TooSlow => Reject(
-                context,
-                StatusCodes.Status408RequestTimeout,
-                $"the body did not arrive within {options.Value.ReadTimeout.TotalSeconds:0.#} s"
-            ),
-            HookBody.Read read
-                when hasToken || credentials.SignatureMatches(read.Bytes.Span, secret, time.GetUtcNow()) =>
-                await AcceptAsync(headers, read.Bytes),
-            HookBody.Read => Reject(context, StatusCodes.Status401Unauthorized, WrongSecret),
-            _ => throw new UnreachableException(),
-        };
+                $"the body is larger than {limits.MaxBodyBytes} bytes"
+            );
+        return hasToken || credentials.SignatureMatches(body, secret, time.GetUtcNow())
+            ? await AcceptAsync(headers, body)
+            : Reject(context, StatusCodes.Status401Unauthorized, WrongSecret);
+    }
+
+    /// <returns>Null if the body is larger than the limit.</returns>
+    private static async Task<byte[]?> ReadBodyAsync(
+        HttpRequest request,
+        int maxBytes,
+        CancellationToken cancellationToken
+    )
+    {
+        if (request.ContentLength > maxBytes)
+            return null;
+        var result = await request.BodyReader.ReadAtLeastAsync(maxBytes + 1, cancellationToken);
+        var body = result.Buffer.Length > maxBytes ? null : result.Buffer.ToArray();
+        // Otherwise the server considers the read unfinished and drops the connection.
+        request.BodyReader.AdvanceTo(result.Buffer.End);
+        return body;
     }
 
     private IResult RespondToAnonymous(HttpContext context)
