@@ -52,7 +52,7 @@ internal sealed class SshRemote(GitAccess access) : IGitRemote
 
     /// <summary>Blocks until data arrives or the command exits.</summary>
     public ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken) =>
-        ValueTask.FromResult(Read(_command!, buffer.Span));
+        ValueTask.FromResult(ReadOutput(_command!, buffer.Span));
 
     public void Dispose()
     {
@@ -64,7 +64,7 @@ internal sealed class SshRemote(GitAccess access) : IGitRemote
         }
     }
 
-    private static int Read(SshCommand command, Span<byte> buffer)
+    private static int ReadOutput(SshCommand command, Span<byte> buffer)
     {
         if (command.OutputStream.Length + command.ExtendedOutputStream.Length > MaxBufferedBytes)
             throw new DesiredSourceException(
