@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Sources;
 
 namespace GitOpsKafka.Reconciler.Loop;
 
@@ -107,7 +108,7 @@ internal sealed class RevisionTracker(
         await caches.WaitForSyncAsync(cancellationToken);
         if (FindLastUsedCommit() is ({ } sha, var number))
             sequence.RaiseTo(number, sha);
-        sequence.Restore(ReportedStatus.Find(Key, caches));
+        sequence.Restore(StoredSource.FindStatus(Key, new ObservedState(caches.Observe())));
         sequence.KeepsLiveResources = KeepsLiveResources;
         while (!cancellationToken.IsCancellationRequested)
         {

@@ -17,4 +17,8 @@ internal static class StoredSource
         var configMap = observed.Find(RepositoryConfigMap.KeyIn(source.Namespace));
         return configMap is null ? null : OwnRepository.ToSource(configMap, source.Name);
     }
+
+    /// <returns>Null if the source has no status.</returns>
+    public static GitSourceStatus? FindStatus(ResourceKey source, ObservedState observed) =>
+        Find(source, observed) is { } stored ? ResourceJson.TryRead<GitSource>(stored.Json)?.Status : null;
 }
