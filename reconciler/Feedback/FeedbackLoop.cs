@@ -34,10 +34,10 @@ internal sealed class FeedbackLoop(
                 + "and of failed attempts"
         );
 
-    public FeedbackHttp Http { get; } = new(options.Value.Timeout, time);
+    private readonly FeedbackHttp _http = new(options.Value.Timeout, time);
 
     /// <summary>Null if the URL of the console is not configured.</summary>
-    public ConsoleLinks? Links { get; } = ConsoleLinks.Of(console.Value.Url);
+    private readonly ConsoleLinks? _links = ConsoleLinks.Of(console.Value.Url);
 
     /// <summary>Reports one source until canceled.</summary>
     /// <param name="stored">The status that an earlier process reported; null if there is none.</param>
@@ -51,16 +51,25 @@ internal sealed class FeedbackLoop(
     {
         List<Func<CancellationToken, Task>> loops = [];
         CommitStatusTracker? statuses = null;
-        if (receivers.Statuses is { } statusClient)
+        if (receivers.Statuses is { } spec)
         {
-            var queue = CreateQueue<CommitStatus>(statusClient.SendAsync, tracker.Key, "commit_status");
+            var client = new CommitStatusClient(
+                tracker.Key,
+                receivers.CloneUrl,
+                spec,
+                receivers.ReadToken,
+                _http,
+                _links
+            );
+            var queue = CreateQueue<CommitStatus>(client.SendAsync, tracker.Key, "commit_status");
             statuses = new CommitStatusTracker(stored?.Commit, status => queue.Add(status.Sha, status));
             loops.Add(queue.RunAsync);
         }
 
         NotificationTracker? notifications = null;
-        if (receivers.Notifications is { } webhook)
+        if (receivers.Format is { } format)
         {
+            var webhook = new NotificationClient(format, receivers.ReadUrl, _http, _links);
             var queue = CreateQueue<Notification>(webhook.SendAsync, tracker.Key, "notification");
             notifications = new NotificationTracker(tracker.Key, options.Value, time, next => queue.Add(next.Id, next));
             var resources = ProgressAssessor.ResourcesOf(tracker.Key, new ObservedState(caches.Observe()));

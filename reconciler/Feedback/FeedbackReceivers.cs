@@ -1,87 +1,50 @@
 using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Sources;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 
-/// <summary>The clients for the feedback of one source. Immutable.</summary>
+/// <summary>Where the feedback of one source goes, and how its secrets are read. Immutable.</summary>
 /// <param name="Statuses">Null if commit statuses are not enabled.</param>
-/// <param name="Notifications">Null if notifications are not enabled.</param>
-internal sealed record FeedbackReceivers(CommitStatusClient? Statuses, NotificationClient? Notifications)
+/// <param name="Format">The format of notifications; null if they are not enabled.</param>
+internal sealed record FeedbackReceivers(
+    string CloneUrl,
+    CommitStatusSpec? Statuses,
+    Func<ProviderApi, CancellationToken, Task<FeedbackSecret>> ReadToken,
+    NotificationFormat? Format,
+    Func<CancellationToken, Task<FeedbackSecret>> ReadUrl
+)
 {
-    /// <summary>Creates the clients of a GitSource. They read only Secrets in its namespace.</summary>
-    public static FeedbackReceivers Of(GitSource source, SourceAccess access, FeedbackHttp http, ConsoleLinks? links)
+    /// <summary>Returns the receivers of a GitSource. They read only Secrets in its namespace.</summary>
+    public static FeedbackReceivers Of(GitSourceSpec spec, SourceAccess access) =>
+        new(
+            spec.Url,
+            spec.CommitStatus,
+            (api, token) => access.ReadFeedbackAsync(spec.CommitStatus!.SecretRef, "token", api.IsOnGitHost, token),
+            spec.Notifications?.Format,
+            token => access.ReadFeedbackAsync(spec.Notifications!.SecretRef, "url", isOnGitHost: false, token)
+        );
+
+    /// <summary>Returns the receivers of the reconciler's own repository. A GitSource never uses these files.</summary>
+    public static FeedbackReceivers Of(GitSourceOptions git, FeedbackOptions options)
     {
-        CommitStatusClient? statuses = null;
-        if (source.Spec.CommitStatus is { } spec)
-        {
-            statuses = new CommitStatusClient(
-                source.Key,
-                source.Spec.Url,
-                spec,
-                (api, token) => access.ReadFeedbackAsync(spec.SecretRef, "token", api.IsOnGitHost, token),
-                http,
-                links
-            );
-        }
-
-        NotificationClient? notifications = null;
-        if (source.Spec.Notifications is { } webhook)
-        {
-            notifications = new NotificationClient(
-                webhook.Format,
-                token => access.ReadFeedbackAsync(webhook.SecretRef, "url", isOnGitHost: false, token),
-                http,
-                links
-            );
-        }
-
-        return new FeedbackReceivers(statuses, notifications);
-    }
-
-    /// <summary>Creates the clients of the reconciler's own repository. A GitSource never uses these files.</summary>
-    public static FeedbackReceivers Of(
-        ResourceKey source,
-        GitSourceOptions git,
-        FeedbackOptions options,
-        FeedbackHttp http,
-        ConsoleLinks? links
-    )
-    {
-        CommitStatusClient? statuses = null;
-        if (FeedbackConsistencyValidator.Parse<GitProvider>(options.Provider) is { } provider)
-        {
-            var spec = new CommitStatusSpec
+        var statuses = FeedbackConsistencyValidator.Parse<GitProvider>(options.Provider) is { } provider
+            ? new CommitStatusSpec
             {
                 Provider = provider,
                 ApiUrl = options.ApiUrl,
                 Context = options.Context,
                 TargetUrl = options.TargetUrl,
-            };
-            statuses = new CommitStatusClient(
-                source,
-                git.Url,
-                spec,
-                (api, _) =>
-                    ReadFilesAsync(options.TokenFile!, options.ApiCaFile ?? (api.IsOnGitHost ? git.CaFile : null)),
-                http,
-                links
-            );
-        }
-
-        NotificationClient? notifications = null;
-        if (options.NotificationUrlFile is { } urlFile)
-        {
-            notifications = new NotificationClient(
-                FeedbackConsistencyValidator.Parse<NotificationFormat>(options.NotificationFormat)!.Value,
-                _ => ReadFilesAsync(urlFile, options.NotificationCaFile),
-                http,
-                links
-            );
-        }
-
-        return new FeedbackReceivers(statuses, notifications);
+            }
+            : null;
+        var format = FeedbackConsistencyValidator.Parse<NotificationFormat>(options.NotificationFormat);
+        return new FeedbackReceivers(
+            git.Url,
+            statuses,
+            (api, _) => ReadFilesAsync(options.TokenFile!, options.ApiCaFile ?? (api.IsOnGitHost ? git.CaFile : null)),
+            options.NotificationUrlFile is null ? null : format,
+            _ => ReadFilesAsync(options.NotificationUrlFile!, options.NotificationCaFile)
+        );
     }
 
     private static Task<FeedbackSecret> ReadFilesAsync(string secretFile, string? caFile) =>

@@ -24,7 +24,7 @@ internal sealed class OwnRepositoryFeedback(
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         await caches.WaitForSyncAsync(cancellationToken);
-        var receivers = FeedbackReceivers.Of(tracker.Key, git.Value, options.Value, feedback.Http, feedback.Links);
+        var receivers = FeedbackReceivers.Of(git.Value, options.Value);
         await feedback.RunAsync(receivers, tracker, passes, ReadStatus(), cancellationToken);
     }
 

@@ -2,7 +2,6 @@ using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -137,12 +136,7 @@ internal sealed class GitSourceRunner(
     )
     {
         var feedback = services.GetRequiredService<FeedbackLoop>();
-        var receivers = FeedbackReceivers.Of(
-            source,
-            new SourceAccess(source, kubernetes),
-            feedback.Http,
-            feedback.Links
-        );
+        var receivers = FeedbackReceivers.Of(source.Spec, new SourceAccess(source, kubernetes));
         var supervisor = services.GetRequiredService<LoopSupervisor>();
         return supervisor.RunAsync(
             nameof(FeedbackLoop),
