@@ -76,17 +76,11 @@ public static class ReconcilerServices
         services
             .AddReconciler(configuration)
             .AddEventClusterOutbox(configuration)
-            .AddSingleton(provider => new ReadinessCheck(
-                "cluster",
-                provider.GetRequiredService<WatchCaches>().WhyNotReady
-            ))
+            .AddReadinessCheck<WatchCaches>("cluster", caches => caches.WhyNotReady())
             // The readiness probe excludes this check. Otherwise a wrong URL would block the rollout that corrects it.
             .AddSingleton(CreateSourceCheck)
             .AddSingleton<Leadership>()
-            .AddSingleton(provider => new ReadinessCheck(
-                "lease",
-                provider.GetRequiredService<Leadership>().WhyNotReady
-            ));
+            .AddReadinessCheck<Leadership>("lease", leadership => leadership.WhyNotReady());
         if (configuration.GetSection(HookOptions.Section).Exists())
             services.AddHooks(configuration.GetSection(HookOptions.Section)).AddSingleton<PushRelay>();
         return services;

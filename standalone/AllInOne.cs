@@ -22,10 +22,7 @@ internal static class AllInOne
             .AddEventPublisher(new PublisherName("gitopskafka", "/gitopskafka"))
             .AddReconciler(configuration)
             .AddWorker(configuration)
-            .AddSingleton(provider => new ReadinessCheck(
-                "reconciler",
-                provider.GetRequiredService<ReconcileLoop>().WhyNotReady
-            ));
+            .AddReadinessCheck<ReconcileLoop>("reconciler", loop => loop.WhyNotReady());
 
     /// <summary>Converts event topic options to the configuration keys of the <c>Bus</c> section.</summary>
     public static Dictionary<string, string?> ConfigurationOf(BusOptions bus)

@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Webhook.Admission;
@@ -69,6 +70,12 @@ internal static class WebhookServices
                     .AddInstrumentation(provider => provider.GetRequiredService<AdmissionMetrics>())
                     .AddPrometheusExporter()
             );
+        services
+            .AddReadinessCheck<ShutdownDrain>("shutdown", drain => drain.IsDraining ? "stopping" : null)
+            .AddReadinessCheck<ServingCertificate>("certificate", certificate => certificate.NotReadyReason)
+            .AddReadinessCheck<AdmissionCache>("cluster", cache => cache.NotReadyReason)
+            .AddReadinessCheck<WarmUp>("warm-up", warmUp => warmUp.NotReadyReason)
+            .AddReadinessCheck<AuditWebhookLoop>("audit", audit => audit.NotReadyReason);
         services.AddReviewLimits();
         builder.WebHost.UseKestrelHttpsConfiguration();
         services
@@ -87,29 +94,7 @@ internal static class WebhookServices
         application
             .MapPost(AuditWebhookEntry.PathPrefix + "{token}", reviews.AuditAsync)
             .RequireRateLimiting(ReviewLimits.AuditPolicy);
-        application.MapGet("/healthz", static () => Results.Text("ok"));
-        application.MapGet(
-            "/readyz",
-            static (
-                ShutdownDrain drain,
-                ServingCertificate certificate,
-                AdmissionCache cache,
-                WarmUp warmUp,
-                AuditWebhookLoop audit
-            ) =>
-                (
-                    drain.IsDraining
-                        ? "stopping"
-                        : certificate.NotReadyReason
-                            ?? cache.NotReadyReason
-                            ?? warmUp.NotReadyReason
-                            ?? audit.NotReadyReason
-                )
-                    is { } reason
-                    ? Results.Text(reason, statusCode: 503)
-                    : Results.Text("ok")
-        );
-        application.MapPrometheusScrapingEndpoint();
+        application.MapOperations();
     }
 
     private static void AddReviewers(IServiceCollection services)

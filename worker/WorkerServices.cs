@@ -64,10 +64,7 @@ public static class WorkerServices
             .AddAuditCheckpoints(configuration, checkpointNamespace)
             .AddHostedService(CreateFallback)
             .AddHostedService<FullSpoolSignal>()
-            .AddSingleton(provider => new ReadinessCheck(
-                "cluster",
-                provider.GetRequiredService<WatchCaches>().WhyNotReady
-            ));
+            .AddReadinessCheck<WatchCaches>("cluster", caches => caches.WhyNotReady());
         if (configuration.UsesEventCluster())
             services.AddEventClusterManager();
     }

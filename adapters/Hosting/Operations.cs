@@ -42,6 +42,17 @@ public static class Operations
         return services;
     }
 
+    /// <summary>Adds a <see cref="ReadinessCheck"/> that queries a registered service.</summary>
+    public static IServiceCollection AddReadinessCheck<TService>(
+        this IServiceCollection services,
+        string name,
+        Func<TService, string?> getFailure
+    )
+        where TService : notnull =>
+        services.AddSingleton(provider => new ReadinessCheck(name, () =>
+            getFailure(provider.GetRequiredService<TService>())
+        ));
+
     public static void MapOperations(this IEndpointRouteBuilder endpoints)
     {
         endpoints.MapGet("/healthz", static () => Results.Text("ok"));

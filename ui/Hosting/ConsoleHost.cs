@@ -48,7 +48,8 @@ internal static class ConsoleHost
         // Register these caches before AddKubernetes, whose default caches hold every generated object.
         services.AddSingleton(provider => KubernetesServices.CreateCaches(provider, ConsoleWatches.Scopes));
         services.AddKubernetes(configuration.GetSection("Kubernetes").Bind).AddKubernetesWatches();
-        services.AddSingleton(CreateReadinessCheck);
+        // Only the first list matters. During an outage, the pages explain more than a proxy's error does.
+        services.AddReadinessCheck<WatchCaches>("kubernetes", caches => caches.IsSynced ? null : caches.WhyNotReady());
         services.AddKafkaAdmins(configuration.GetSection("Kafka").Bind);
         services.AddSingleton<InstalledAuditLog>();
         services.AddAuditIndex(provider => provider.GetRequiredService<InstalledAuditLog>().CreateIndexOptions());
@@ -114,12 +115,5 @@ internal static class ConsoleHost
             kestrel.ListenAnyIP(port, configure);
         else
             kestrel.Listen(address, port, configure);
-    }
-
-    /// <summary>Only the first list matters. During an outage, the pages explain more than a proxy's error does.</summary>
-    private static ReadinessCheck CreateReadinessCheck(IServiceProvider provider)
-    {
-        var caches = provider.GetRequiredService<WatchCaches>();
-        return new ReadinessCheck("kubernetes", () => caches.IsSynced ? null : caches.WhyNotReady());
     }
 }

@@ -228,7 +228,7 @@ public sealed class ServingTests
 
         using var ready = await client.GetAsync(new Uri(server.Http, "/readyz"));
         Assert.Equal(
-            (HttpStatusCode.ServiceUnavailable, "the rules are not compiled yet"),
+            (HttpStatusCode.ServiceUnavailable, "warm-up: the rules are not compiled yet"),
             (ready.StatusCode, await ready.Content.ReadAsStringAsync())
         );
 
