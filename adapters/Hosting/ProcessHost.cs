@@ -1,8 +1,10 @@
+using System.Net;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace GitOpsKafka.Adapters.Hosting;
 
-/// <summary>Creates the host builder of a process.</summary>
+/// <summary>Configures the host of a process.</summary>
 public static class ProcessHost
 {
     /// <summary>
@@ -22,5 +24,19 @@ public static class ProcessHost
         );
         LogFormatter.AddTo(builder.Logging, isTerse: false);
         return builder;
+    }
+
+    /// <summary>Binds a port. 0.0.0.0 includes IPv6, because some Kubernetes clusters have only IPv6.</summary>
+    public static void Bind(
+        this KestrelServerOptions kestrel,
+        IPAddress address,
+        int port,
+        Action<ListenOptions> configure
+    )
+    {
+        if (address.Equals(IPAddress.Any))
+            kestrel.ListenAnyIP(port, configure);
+        else
+            kestrel.Listen(address, port, configure);
     }
 }

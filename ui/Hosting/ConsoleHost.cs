@@ -92,8 +92,8 @@ internal static class ConsoleHost
         var console = configuration.GetSection(ConsoleOptions.Section).Get<ConsoleOptions>() ?? new ConsoleOptions();
         if (!IPEndPoint.TryParse(console.Listen, out var endPoint) || console.HealthPort is < 1 or > IPEndPoint.MaxPort)
             return;
-        Listen(kestrel, endPoint.Address, console.HealthPort, _ => { });
-        Listen(kestrel, endPoint.Address, endPoint.Port, listen =>
+        kestrel.Bind(endPoint.Address, console.HealthPort, _ => { });
+        kestrel.Bind(endPoint.Address, endPoint.Port, listen =>
         {
             if (console.HasCertificate)
                 listen.UseHttps(new TlsHandshakeCallbackOptions { OnConnection = _ => CreateTlsOptionsAsync(listen) });
@@ -102,18 +102,4 @@ internal static class ConsoleHost
 
     private static ValueTask<SslServerAuthenticationOptions> CreateTlsOptionsAsync(ListenOptions listen) =>
         ValueTask.FromResult(listen.ApplicationServices.GetRequiredService<ConsoleCertificate>().CreateTlsOptions());
-
-    private static void Listen(
-        KestrelServerOptions kestrel,
-        IPAddress address,
-        int port,
-        Action<ListenOptions> configure
-    )
-    {
-        // 0.0.0.0 includes IPv6, because some Kubernetes clusters have only IPv6.
-        if (address.Equals(IPAddress.Any))
-            kestrel.ListenAnyIP(port, configure);
-        else
-            kestrel.Listen(address, port, configure);
-    }
 }

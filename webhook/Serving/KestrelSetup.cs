@@ -1,4 +1,4 @@
-using System.Net;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Webhook.Certificates;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
@@ -17,27 +17,13 @@ internal static class KestrelSetup
         // The review endpoint enforces its own limit, because Kestrel's limit would hide the UID that a denial must
         // contain.
         kestrel.Limits.MaxRequestBodySize = null;
-        Bind(kestrel, options.EndPoint, listen =>
+        kestrel.Bind(options.EndPoint.Address, options.EndPoint.Port, listen =>
         {
             listen.Protocols = HttpProtocols.Http1;
             listen.UseHttps(
                 new TlsHandshakeCallbackOptions { OnConnection = _ => ValueTask.FromResult(serving.CreateTlsOptions()) }
             );
         });
-        Bind(kestrel, new IPEndPoint(options.EndPoint.Address, options.HealthPort), listen =>
-            listen.Protocols = HttpProtocols.Http1
-        );
-    }
-
-    /// <summary>
-    /// Binds to the endpoint. 0.0.0.0 means all IPv4 and IPv6 addresses, because some Kubernetes clusters have only
-    /// IPv6.
-    /// </summary>
-    private static void Bind(KestrelServerOptions kestrel, IPEndPoint endPoint, Action<ListenOptions> configure)
-    {
-        if (endPoint.Address.Equals(IPAddress.Any))
-            kestrel.ListenAnyIP(endPoint.Port, configure);
-        else
-            kestrel.Listen(endPoint, configure);
+        kestrel.Bind(options.EndPoint.Address, options.HealthPort, listen => listen.Protocols = HttpProtocols.Http1);
     }
 }

@@ -1,4 +1,5 @@
 using System.Threading.RateLimiting;
+using Microsoft.AspNetCore.RateLimiting;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Webhook.Serving;
@@ -24,19 +25,12 @@ internal static class ReviewLimits
     public static void AddReviewLimits(this IServiceCollection services)
     {
         services.AddRateLimiter(_ => { });
-        services
-            .AddOptions<Microsoft.AspNetCore.RateLimiting.RateLimiterOptions>()
-            .Configure<IOptions<WebhookOptions>, AdmissionMetrics>(
-                (limits, webhook, metrics) => ConfigureLimits(limits, webhook.Value, metrics)
-            );
+        services.AddOptions<RateLimiterOptions>().Configure<IOptions<WebhookOptions>, AdmissionMetrics>(Configure);
     }
 
-    private static void ConfigureLimits(
-        Microsoft.AspNetCore.RateLimiting.RateLimiterOptions limits,
-        WebhookOptions options,
-        AdmissionMetrics metrics
-    )
+    private static void Configure(RateLimiterOptions limits, IOptions<WebhookOptions> options, AdmissionMetrics metrics)
     {
+        var concurrency = options.Value.MaximumConcurrency;
         limits.RejectionStatusCode = StatusCodes.Status503ServiceUnavailable;
         limits.OnRejected = (_, _) =>
         {
@@ -46,8 +40,8 @@ internal static class ReviewLimits
         // API servers always send a Content-Length.
         RateLimitPartition<string> Limit(HttpContext context, int largeReviews) =>
             context.Request.ContentLength is <= MaxRegularReviewBytes
-                ? ConcurrencyPartition("usual", options.MaximumConcurrency, options.MaximumConcurrency * 2)
-                : ConcurrencyPartition("large", largeReviews, options.MaximumConcurrency * 2);
+                ? ConcurrencyPartition("usual", concurrency, concurrency * 2)
+                : ConcurrencyPartition("large", largeReviews, concurrency * 2);
 
         limits.AddPolicy(Policy, context => Limit(context, MaxConcurrentLargeReviews));
         limits.AddPolicy(AuditPolicy, context => Limit(context, largeReviews: 1));

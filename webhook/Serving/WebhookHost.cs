@@ -1,5 +1,4 @@
 using GitOpsKafka.Adapters.Hosting;
-using Microsoft.Extensions.Configuration.Memory;
 
 namespace GitOpsKafka.Webhook.Serving;
 
@@ -18,15 +17,6 @@ internal static class WebhookHost
     )
     {
         var builder = ProcessHost.CreateBuilder();
-        // The framework's per-request log lines would bury the webhook's own. This source comes first, so that any
-        // other source can override it.
-        builder.Configuration.Sources.Insert(
-            0,
-            new MemoryConfigurationSource
-            {
-                InitialData = [new("Logging:LogLevel:Microsoft.AspNetCore", nameof(LogLevel.Warning))],
-            }
-        );
         addSettings(builder.Configuration);
         // Probes arrive every few seconds, and each review already has its own log line.
         builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
