@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -153,12 +152,13 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
         };
     }
 
-    private static ReviewResponse Mutate(ReviewRequest request, List<JsonObject> reverts)
+    private static ReviewResponse Mutate(ReviewRequest request, List<PatchOperation> reverts)
     {
-        JsonArray patch = [.. reverts, .. WorkerMetadata.RestoreSpec(request), .. DecisionRecords.RecordUser(request)];
+        var patch = reverts.Concat(WorkerMetadata.RestoreSpec(request)).Concat(DecisionRecords.RecordUser(request));
+        string[]? warnings = reverts.Count > 0 ? [WorkerMetadata.RevertWarning] : null;
         return new ReviewResponse(
             200,
-            ResponseWriter.WriteDefaults(request.Uid, patch, reverts.Count > 0 ? [WorkerMetadata.RevertWarning] : null),
+            ResponseWriter.WriteDefaults(request.Uid, [.. patch], warnings),
             Summarize(request, AdmissionDecision.Allow) with
             {
                 IsDefaulting = true,

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
@@ -15,19 +14,13 @@ internal static class DecisionRecords
     /// <summary>
     /// Returns the JSON patch operations that name the user. A restore creates objects with their users.
     /// </summary>
-    public static IEnumerable<JsonObject> RecordUser(ReviewRequest request) =>
+    public static IEnumerable<PatchOperation> RecordUser(ReviewRequest request) =>
         from decision in Annotations
         where request is { Operation: Operation.Update, SubResource: "" }
         where !MetadataKeys.IsAutomated(request.FieldManager)
         let user = UserOf(request, decision)
         where user is not null
-        let name = Decisions.UserAnnotationOf(decision).Replace("/", "~1", StringComparison.Ordinal)
-        select new JsonObject
-        {
-            ["op"] = "add",
-            ["path"] = $"/metadata/annotations/{name}",
-            ["value"] = user,
-        };
+        select PatchOperation.OnAnnotation("add", Decisions.UserAnnotationOf(decision), user);
 
     /// <summary>Returns the annotations in which the request names another user than its own.</summary>
     public static IEnumerable<string> FindForgedUsers(ReviewRequest request) =>

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Rules;
 
@@ -49,12 +48,13 @@ internal static class ResponseWriter
     }
 
     /// <summary>Writes a response that allows the request and carries the patch with the defaults.</summary>
-    public static byte[] WriteDefaults(string uid, JsonArray? patch, string[]? warnings)
+    public static byte[] WriteDefaults(string uid, PatchOperation[] patch, string[]? warnings)
     {
         var response = new AdmissionResponse(uid, Allowed: true) { Warnings = warnings };
-        if (patch is { Count: > 0 })
-            response = response with { PatchType = "JSONPatch", Patch = JsonSerializer.SerializeToUtf8Bytes(patch) };
-        return Serialize(response);
+        if (patch.Length == 0)
+            return Serialize(response);
+        var json = JsonSerializer.SerializeToUtf8Bytes(patch, Options);
+        return Serialize(response with { PatchType = "JSONPatch", Patch = json });
     }
 
     /// <summary>Writes a denial for a review of which only the UID was read.</summary>

@@ -42,7 +42,7 @@ internal static class WorkerMetadata
     /// to the denial, because its copy would compete with its source. So is a request with a worker's field manager,
     /// because a worker that is not recognized must not lose its records silently.
     /// </summary>
-    public static List<JsonObject> RevertAnnotations(ReviewRequest request)
+    public static List<PatchOperation> RevertAnnotations(ReviewRequest request)
     {
         if (
             request is not { Operation: Operation.Create or Operation.Update, SubResource: "", KnownKind: { } kind }
@@ -53,15 +53,8 @@ internal static class WorkerMetadata
         return
         [
             .. from name in FindAnnotations(request, kind)
-            let path = $"/metadata/annotations/{name.Replace("/", "~1", StringComparison.Ordinal)}"
-            select TextAt(request.OldObject, "metadata", "annotations", name) is { } previous
-                ? new JsonObject
-                {
-                    ["op"] = "replace",
-                    ["path"] = path,
-                    ["value"] = previous,
-                }
-                : new JsonObject { ["op"] = "remove", ["path"] = path },
+            let previous = TextAt(request.OldObject, "metadata", "annotations", name)
+            select PatchOperation.OnAnnotation(previous is null ? "remove" : "replace", name, previous),
         ];
     }
 
@@ -69,18 +62,13 @@ internal static class WorkerMetadata
     /// Returns the JSON patch operation that keeps the applied spec of a cluster, which <c>kubectl replace</c> drops.
     /// Only a comparison with it shows that the edit needs an approval.
     /// </summary>
-    public static IEnumerable<JsonObject> RestoreSpec(ReviewRequest request)
+    public static IEnumerable<PatchOperation> RestoreSpec(ReviewRequest request)
     {
         if (MetadataKeys.IsAutomated(request.FieldManager) || FindDroppedSpec(request) is not { } spec)
             yield break;
-        var name = MetadataKeys.AppliedSpec.Replace("/", "~1", StringComparison.Ordinal);
-        var hasMap = request.Object.At("metadata", "annotations") is { ValueKind: JsonValueKind.Object };
-        yield return new JsonObject
-        {
-            ["op"] = "add",
-            ["path"] = hasMap ? $"/metadata/annotations/{name}" : "/metadata/annotations",
-            ["value"] = hasMap ? (JsonNode)spec : new JsonObject { [MetadataKeys.AppliedSpec] = spec },
-        };
+        yield return request.Object.At("metadata", "annotations") is { ValueKind: JsonValueKind.Object }
+            ? PatchOperation.OnAnnotation("add", MetadataKeys.AppliedSpec, spec)
+            : new PatchOperation("add", "/metadata/annotations", new JsonObject { [MetadataKeys.AppliedSpec] = spec });
     }
 
     private static IEnumerable<Violation> FindRemovals(ReviewRequest request)

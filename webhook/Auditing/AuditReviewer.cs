@@ -21,7 +21,7 @@ internal sealed class AuditReviewer(AuthorizingReviewer reviewer, AuditWebhookLo
         if (response.Summary?.Event is { } auditEvent)
             auditLog.Enqueue(auditEvent);
         return response.StatusCode == 200 && ReviewParser.ReadUid(review) is { } uid
-            ? new ReviewResponse(200, ResponseWriter.WriteDefaults(uid, patch: null, warnings: null), null)
+            ? new ReviewResponse(200, ResponseWriter.WriteDefaults(uid, patch: [], warnings: null), null)
             : response;
     }
 }
