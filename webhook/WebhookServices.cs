@@ -1,7 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Webhook.Admission;
 using GitOpsKafka.Webhook.Auditing;
 using GitOpsKafka.Webhook.Certificates;
@@ -34,14 +33,11 @@ internal static class WebhookServices
                 }
             );
         services.AddSingleton<AdmissionCache>();
-        services.AddSingleton<Func<IRelatedResources>>(provider =>
-            () => provider.GetRequiredService<AdmissionCache>().RelatedResources
+        services.AddSingleton(CreateReviewer);
+        services.AddSingleton<Func<IAccessReviewer>>(provider =>
+            () => provider.GetRequiredService<KubernetesHttpApi>().AccessReviewer
         );
-        services.AddSingleton(provider => new UpdatePreview(
-            provider.GetRequiredService<AdmissionCache>().Observe,
-            provider.GetRequiredService<ILogger<UpdatePreview>>()
-        ));
-        AddReviewers(services);
+        services.AddSingleton<AuthorizingReviewer>();
         services.AddSingleton<AdmissionMetrics>();
         services.AddSingleton<ResponseRecorder>();
         services.AddSingleton<ReviewEndpoint>();
@@ -97,22 +93,17 @@ internal static class WebhookServices
         application.MapOperations();
     }
 
-    private static void AddReviewers(IServiceCollection services)
+    private static AdmissionReviewer CreateReviewer(IServiceProvider provider)
     {
-        services.AddSingleton(provider => new AdmissionReviewer(
-            provider.GetRequiredService<Func<IRelatedResources>>(),
-            provider.GetRequiredService<UpdatePreview>(),
-            provider.GetRequiredService<TimeProvider>()
-        )
+        var cache = provider.GetRequiredService<AdmissionCache>();
+        var options = provider.GetRequiredService<IOptions<WebhookOptions>>().Value;
+        var preview = new UpdatePreview(cache.Observe, provider.GetRequiredService<ILogger<UpdatePreview>>());
+        return new AdmissionReviewer(() => cache.RelatedResources, preview, provider.GetRequiredService<TimeProvider>())
         {
-            Observe = provider.GetRequiredService<AdmissionCache>().Observe,
-            InstallNamespace = provider.GetRequiredService<IOptions<WebhookOptions>>().Value.Namespace,
-            WorkerUser = provider.GetRequiredService<IOptions<WebhookOptions>>().Value.WorkerUser,
-        });
-        services.AddSingleton<Func<IAccessReviewer>>(provider =>
-            () => provider.GetRequiredService<KubernetesHttpApi>().AccessReviewer
-        );
-        services.AddSingleton<AuthorizingReviewer>();
+            Observe = cache.Observe,
+            InstallNamespace = options.Namespace,
+            WorkerUser = options.WorkerUser,
+        };
     }
 
     /// <summary>
@@ -133,7 +124,6 @@ internal static class WebhookServices
         services.AddHostedService(provider => provider.GetRequiredService<AdmissionAuditQueue>());
         services.AddSingleton<AuditWebhookLoop>();
         services.AddHostedService(provider => provider.GetRequiredService<AuditWebhookLoop>());
-        services.AddSingleton<AuditReviewer>();
     }
 
     /// <summary>

@@ -10,7 +10,8 @@ namespace GitOpsKafka.Webhook.Serving;
 /// </summary>
 internal sealed class ReviewEndpoint(
     AuthorizingReviewer reviewer,
-    AuditReviewer audit,
+    AuditWebhookLoop audit,
+    AdmissionAuditQueue auditLog,
     ResponseRecorder recorder,
     ShutdownDrain drain,
     TimeProvider time,
@@ -26,8 +27,22 @@ internal sealed class ReviewEndpoint(
 
     public Task AuditAsync(HttpContext context) =>
         audit.Accepts(context.GetRouteValue("token") as string ?? "")
-            ? HandleAsync(context, audit.RecordAsync, isCounted: false)
+            ? HandleAsync(context, RecordAsync, isCounted: false)
             : WriteAsync(context, ReviewResponse.OfText(403, "only the API server can add reviews to the audit log"));
+
+    /// <summary>
+    /// Turns a review into an audit event. It validates the request again, because the validating call can reach
+    /// another replica. The response always allows the request, so that the user gets each denial and warning once.
+    /// </summary>
+    private async ValueTask<ReviewResponse> RecordAsync(ReadOnlySequence<byte> review)
+    {
+        var response = await reviewer.ReviewAsync(review);
+        if (response.Summary?.Event is { } auditEvent)
+            auditLog.Enqueue(auditEvent);
+        return response.StatusCode == 200 && ReviewParser.ReadUid(review) is { } uid
+            ? new ReviewResponse(200, ResponseWriter.WriteDefaults(uid, patch: [], warnings: null), null)
+            : response;
+    }
 
     /// <param name="isCounted">False if the metrics and the log get the same request from another call.</param>
     private async Task HandleAsync(
@@ -36,7 +51,6 @@ internal sealed class ReviewEndpoint(
         bool isCounted = true
     )
     {
-        var start = time.GetTimestamp();
         if (drain.IsDraining)
             context.Response.Headers.Connection = "close";
         if (!context.Request.IsHttps)
@@ -44,16 +58,16 @@ internal sealed class ReviewEndpoint(
         else if (!IsJson(context.Request))
             await WriteAsync(context, ReviewResponse.OfText(415, "the Content-Type must be application/json"));
         else
-            await RespondAsync(context, handleReview, start, isCounted);
+            await RespondAsync(context, handleReview, isCounted);
     }
 
     private async Task RespondAsync(
         HttpContext context,
         Func<ReadOnlySequence<byte>, ValueTask<ReviewResponse>> handleReview,
-        long start,
         bool isCounted
     )
     {
+        var start = time.GetTimestamp();
         ReviewResponse response;
         try
         {
