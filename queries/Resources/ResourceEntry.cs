@@ -5,35 +5,26 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Queries.Resources;
 
 /// <summary>A live resource with the values that lists filter and sort by, parsed once. Immutable.</summary>
-public sealed class ResourceEntry
+public sealed class ResourceEntry(KubeObject live)
 {
-    public ResourceEntry(KubeObject live)
-    {
-        Live = live;
-        Key = ResourceKinds.ResourceOf(live.Key);
-        State = ResourceState.Of(live);
-        Parent = ResourceKinds.ParentOf(live);
-        SourceLabel = live.Label(MetadataKeys.Source);
-        Resource = ResourceJson.TryRead(ResourceKinds.Get(Key.Kind), live.Json, out _);
-        if (live.At("metadata", "creationTimestamp") is { ValueKind: JsonValueKind.String } created)
-            CreatedAt = created.GetDateTimeOffset();
-    }
+    public KubeObject Live { get; } = live;
 
-    public KubeObject Live { get; }
+    public ResourceKey Key { get; } = ResourceKinds.ResourceOf(live.Key);
 
-    public ResourceKey Key { get; }
+    public ResourceState State { get; } = ResourceState.Of(live);
 
-    public ResourceState State { get; }
-
-    public ResourceKey? Parent { get; }
+    public ResourceKey? Parent { get; } = ResourceKinds.ParentOf(live);
 
     /// <summary>The label of the source that applied the resource; null if it is not managed by Git.</summary>
-    public string? SourceLabel { get; }
+    public string? SourceLabel { get; } = live.Label(MetadataKeys.Source);
 
     /// <summary>The typed resource; null if the live resource does not match the schema of its kind.</summary>
-    public Resource? Resource { get; }
+    public Resource? Resource { get; } = ResourceJson.TryRead(ResourceKinds.Get(live.Key.Type.Kind), live.Json, out _);
 
-    public DateTimeOffset? CreatedAt { get; }
+    public DateTimeOffset? CreatedAt { get; } =
+        live.At("metadata", "creationTimestamp") is { ValueKind: JsonValueKind.String } created
+            ? created.GetDateTimeOffset()
+            : null;
 
     /// <summary>The last applied commit. For a source, the active commit.</summary>
     public string? Commit => MetadataKeys.LastChangeOf(Live) ?? Live.Status.Commit;

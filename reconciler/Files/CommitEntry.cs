@@ -5,28 +5,21 @@ using LibGit2Sharp;
 namespace GitOpsKafka.Reconciler.Files;
 
 /// <summary>An entry of a commit, read from the object database without a checkout.</summary>
-internal sealed class CommitEntry : RepositoryEntry
+internal sealed class CommitEntry(FolderCache folders, CommitEntry? parent, string name, EntryKind kind, string id)
+    : RepositoryEntry(parent, name, kind)
 {
     /// <summary>PATH_MAX on Linux. No checkout can create a link with a longer target.</summary>
     private const int MaxLinkBytes = 4096;
 
-    private readonly FolderCache _folders;
     private GitTree? _tree;
 
-    private CommitEntry(FolderCache folders, CommitEntry? parent, string name, EntryKind kind, string id)
-        : base(parent, name, kind)
-    {
-        _folders = folders;
-        Id = id;
-    }
+    public override string Id => id;
 
-    public override string Id { get; }
-
-    public override long Size => _folders.Repository.ObjectDatabase.RetrieveObjectMetadata(new ObjectId(Id)).Size;
+    public override long Size => folders.Repository.ObjectDatabase.RetrieveObjectMetadata(new ObjectId(Id)).Size;
 
     public override string LinkTarget => Size > MaxLinkBytes ? "/" : LoadBlob().GetContentText();
 
-    private GitTree Tree => _tree ??= GitTree.Read(_folders.Repository, Id);
+    private GitTree Tree => _tree ??= GitTree.Read(folders.Repository, Id);
 
     /// <summary>Returns a folder of the commit.</summary>
     /// <param name="path">Relative to the repository root; empty for the root.</param>
@@ -50,11 +43,11 @@ internal sealed class CommitEntry : RepositoryEntry
     }
 
     /// <summary>Reads the blob directly, because LibGit2Sharp would inflate and hash it three times.</summary>
-    public override byte[] Read() => RawObjects.ReadContent(_folders.Repository, Id, ObjectType.Blob);
+    public override byte[] Read() => RawObjects.ReadContent(folders.Repository, Id, ObjectType.Blob);
 
     public override IReadOnlyList<RepositoryEntry> Children()
     {
-        var children = _folders.GetOrList(this, () => [.. Tree.List().Select(Wrap)]);
+        var children = folders.GetOrList(this, () => [.. Tree.List().Select(Wrap)]);
         // A relative path that leaves an unchanged folder must lead to the current commit.
         if (children is [var first, ..] && first.Parent != this)
         {
@@ -67,8 +60,8 @@ internal sealed class CommitEntry : RepositoryEntry
     public override RepositoryEntry? Child(string childName) =>
         Kind == EntryKind.Folder && Tree.Find(childName) is { } entry ? Wrap(entry) : null;
 
-    private CommitEntry Wrap(GitTree.Entry entry) => new(_folders, this, entry.Name, entry.Kind, entry.Id);
+    private CommitEntry Wrap(GitTree.Entry entry) => new(folders, this, entry.Name, entry.Kind, entry.Id);
 
     private Blob LoadBlob() =>
-        _folders.Repository.Lookup<Blob>(new ObjectId(Id)) ?? throw new NotFoundException($"object {Id} is missing");
+        folders.Repository.Lookup<Blob>(new ObjectId(Id)) ?? throw new NotFoundException($"object {Id} is missing");
 }

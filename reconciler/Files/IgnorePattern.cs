@@ -3,24 +3,12 @@ namespace GitOpsKafka.Reconciler.Files;
 /// <summary>
 /// One line of a <c>.sourceignore</c> file. Immutable. Syntax: https://git-scm.com/docs/gitignore#_pattern_format.
 /// </summary>
-internal sealed class IgnorePattern
+internal sealed class IgnorePattern(string[] segments, int depth, bool matchesFoldersOnly, bool isNegated)
 {
     private const string AnyFolders = "**";
 
-    private readonly string[] _segments;
-    private readonly int _depth;
-    private readonly bool _matchesFoldersOnly;
-
-    private IgnorePattern(string[] segments, int depth, bool matchesFoldersOnly, bool isNegated)
-    {
-        _segments = segments;
-        _depth = depth;
-        _matchesFoldersOnly = matchesFoldersOnly;
-        IsNegated = isNegated;
-    }
-
     /// <summary>Whether the line starts with <c>!</c> and includes what an earlier line excludes.</summary>
-    public bool IsNegated { get; }
+    public bool IsNegated => isNegated;
 
     /// <summary>Parses a line. Returns null for a blank line or a comment.</summary>
     /// <param name="depth">The number of segments in the path of the folder that holds the file.</param>
@@ -31,18 +19,18 @@ internal sealed class IgnorePattern
             text = line[..(text.Length + 1)];
         if (text.StartsWith('#'))
             return null;
-        var isNegated = text.StartsWith('!');
-        if (isNegated)
+        var hasNegation = text.StartsWith('!');
+        if (hasNegation)
             text = text[1..];
-        var segments = text.Split('/', StringSplitOptions.RemoveEmptyEntries).ToList();
-        if (segments.Count == 0)
+        var parts = text.Split('/', StringSplitOptions.RemoveEmptyEntries).ToList();
+        if (parts.Count == 0)
             return null;
         // A trailing ** matches everything inside the folder, but not the folder itself.
-        if (segments[^1] == AnyFolders)
-            segments.Add("*");
+        if (parts[^1] == AnyFolders)
+            parts.Add("*");
         if (!text.TrimEnd('/').Contains('/', StringComparison.Ordinal))
-            segments.Insert(0, AnyFolders);
-        return new IgnorePattern([.. segments], depth, text.EndsWith('/'), isNegated);
+            parts.Insert(0, AnyFolders);
+        return new IgnorePattern([.. parts], depth, text.EndsWith('/'), hasNegation);
     }
 
     /// <param name="path">
@@ -50,21 +38,21 @@ internal sealed class IgnorePattern
     /// </param>
     public bool Matches(string[] path, bool isFolder)
     {
-        if (_matchesFoldersOnly && !isFolder)
+        if (matchesFoldersOnly && !isFolder)
             return false;
 
         // Only the most recent wildcard is retried, so the cost is at most quadratic for any pattern.
         var next = 0;
         var retryPattern = -1;
         var retryPath = 0;
-        for (var at = _depth; at < path.Length; )
+        for (var at = depth; at < path.Length; )
         {
-            if (next < _segments.Length && _segments[next] == AnyFolders)
+            if (next < segments.Length && segments[next] == AnyFolders)
             {
                 retryPattern = ++next;
                 retryPath = at;
             }
-            else if (next < _segments.Length && MatchesName(_segments[next], path[at]))
+            else if (next < segments.Length && MatchesName(segments[next], path[at]))
             {
                 next++;
                 at++;
@@ -80,7 +68,7 @@ internal sealed class IgnorePattern
             }
         }
 
-        return next == _segments.Length;
+        return next == segments.Length;
     }
 
     private static bool MatchesName(string pattern, string name)

@@ -8,7 +8,7 @@ namespace GitOpsKafka.Reconciler.Files;
 /// The <c>.sourceignore</c> patterns that apply to one entry. As in Flux, the last pattern that matches the entry or
 /// one of its folders decides. Unlike Git, <c>!/apps/kafka/</c> therefore works after <c>/*</c>. Immutable.
 /// </summary>
-internal sealed class IgnoreRules
+internal sealed class IgnoreRules(ImmutableArray<IgnorePattern> patterns, int lastMatch)
 {
     public const string FileName = ".sourceignore";
 
@@ -19,19 +19,10 @@ internal sealed class IgnoreRules
     /// </summary>
     private const int MaxPatterns = 1_000;
 
-    private readonly ImmutableArray<IgnorePattern> _patterns;
-    private readonly int _lastMatch;
-
-    private IgnoreRules(ImmutableArray<IgnorePattern> patterns, int lastMatch)
-    {
-        _patterns = patterns;
-        _lastMatch = lastMatch;
-    }
-
-    public bool IsIgnored => _lastMatch >= 0 && !_patterns[_lastMatch].IsNegated;
+    public bool IsIgnored => lastMatch >= 0 && !patterns[lastMatch].IsNegated;
 
     /// <summary>Whether a later negated pattern could include something below an ignored folder.</summary>
-    public bool MayIncludeChildren => _patterns.Skip(_lastMatch + 1).Any(pattern => pattern.IsNegated);
+    public bool MayIncludeChildren => patterns.Skip(lastMatch + 1).Any(pattern => pattern.IsNegated);
 
     /// <summary>
     /// Returns the rules that a source's path inherits from its parent folders. The path itself is never ignored:
@@ -42,7 +33,7 @@ internal sealed class IgnoreRules
         if (folder.Parent is not { } parent)
             return new IgnoreRules([], -1);
         var rules = Inherited(parent, errors).Enter(parent, errors).For(folder);
-        return rules.IsIgnored ? new IgnoreRules(rules._patterns, -1) : rules;
+        return rules.IsIgnored ? rules.WithoutMatch() : rules;
     }
 
     /// <summary>Adds the patterns of the folder's own file, if it has one.</summary>
@@ -61,10 +52,10 @@ internal sealed class IgnoreRules
 
         var depth = RepositoryPath.Split(folder.Path).Length;
         var ownPatterns = text.Split('\n').Select(line => IgnorePattern.Parse(line, depth)).OfType<IgnorePattern>();
-        var patterns = _patterns.AddRange(ownPatterns);
-        return patterns.Length > MaxPatterns
+        var combined = patterns.AddRange(ownPatterns);
+        return combined.Length > MaxPatterns
             ? Reject($"more than {MaxPatterns} patterns apply to this folder: use fewer patterns")
-            : new IgnoreRules(patterns, _lastMatch);
+            : new IgnoreRules(combined, lastMatch);
 
         IgnoreRules Reject(string message)
         {
@@ -76,15 +67,17 @@ internal sealed class IgnoreRules
     /// <summary>Returns the rules for an entry of the folder that these rules belong to.</summary>
     public IgnoreRules For(RepositoryEntry entry)
     {
-        if (_patterns.IsEmpty)
+        if (patterns.IsEmpty)
             return this;
         var path = entry.Path.Split('/');
-        for (var index = _patterns.Length - 1; index > _lastMatch; index--)
+        for (var index = patterns.Length - 1; index > lastMatch; index--)
         {
-            if (_patterns[index].Matches(path, entry.Kind is EntryKind.Folder or EntryKind.Submodule))
-                return new IgnoreRules(_patterns, index);
+            if (patterns[index].Matches(path, entry.Kind is EntryKind.Folder or EntryKind.Submodule))
+                return new IgnoreRules(patterns, index);
         }
 
         return this;
     }
+
+    private IgnoreRules WithoutMatch() => new(patterns, -1);
 }

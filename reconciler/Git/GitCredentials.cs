@@ -10,25 +10,20 @@ namespace GitOpsKafka.Reconciler.Git;
 /// The user name and the password or token for HTTPS. They are read again for every poll, so a rotated secret takes
 /// effect immediately. Immutable.
 /// </summary>
-internal sealed partial class GitCredentials
+/// <param name="username">Null when only a token or password is configured.</param>
+internal sealed partial class GitCredentials(string? username, string password)
 {
     private const int MaxFileBytes = 64 << 10;
-
-    private readonly string? _username;
-    private readonly string _password;
-
-    /// <param name="username">Null when only a token or password is configured.</param>
-    public GitCredentials(string? username, string password) => (_username, _password) = (username, password);
 
     /// <summary>Returns the Authorization header. The caller must use TLS.</summary>
     /// <param name="url">The repository, which determines the user name when none is configured.</param>
     public AuthenticationHeaderValue ToHeader(GitUrl url)
     {
         if (IsDataCenterToken(url))
-            return new AuthenticationHeaderValue("Bearer", _password);
+            return new AuthenticationHeaderValue("Bearer", password);
 
         // GitHub, GitLab and Gitea accept any user name with a token.
-        var login = $"{_username ?? FindBitbucketUser(url) ?? url.HttpsUser ?? "git"}:{_password}";
+        var login = $"{username ?? FindBitbucketUser(url) ?? url.HttpsUser ?? "git"}:{password}";
         return new AuthenticationHeaderValue("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes(login)));
     }
 
@@ -71,9 +66,9 @@ internal sealed partial class GitCredentials
     {
         if (!url.Text.StartsWith("https://bitbucket.org/", StringComparison.OrdinalIgnoreCase))
             return null;
-        if (_password.StartsWith("ATATT", StringComparison.Ordinal))
+        if (password.StartsWith("ATATT", StringComparison.Ordinal))
             return "x-bitbucket-api-token-auth";
-        var isAccessToken = _password.StartsWith("ATCTT", StringComparison.Ordinal);
+        var isAccessToken = password.StartsWith("ATCTT", StringComparison.Ordinal);
         return isAccessToken || url.HttpsUser is null ? "x-token-auth" : null;
     }
 
@@ -83,11 +78,11 @@ internal sealed partial class GitCredentials
     /// Source: https://confluence.atlassian.com/bitbucketserver/personal-access-tokens-939515499.html.
     /// </summary>
     private bool IsDataCenterToken(GitUrl url) =>
-        DataCenterToken().IsMatch(_password)
+        DataCenterToken().IsMatch(password)
         || (
-            (_username ?? url.HttpsUser) is null
+            (username ?? url.HttpsUser) is null
             && url.Text.Contains("/scm/", StringComparison.Ordinal)
-            && OlderDataCenterToken().IsMatch(_password)
+            && OlderDataCenterToken().IsMatch(password)
         );
 
     // A bearer token is not encoded, so it must consist of the characters that a header may contain.
