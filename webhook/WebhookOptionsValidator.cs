@@ -50,11 +50,20 @@ internal sealed class WebhookOptionsValidator(TimeProvider time) : IValidateOpti
             yield return "certificate-file: required with key-file; set it to the PEM file with the serving certificate";
         if (options.KeyFile.Length == 0)
             yield return "key-file: required with certificate-file; set it to the PEM file with the private key";
-        if (
-            options is { CertificateFile.Length: > 0, KeyFile.Length: > 0 }
-            && CertificateFileReader.Read(options.CertificateFile, options.KeyFile, time.GetUtcNow())
-                is CertificateReadResult.Unusable unusable
-        )
-            yield return unusable.Reason;
+        if (options is { CertificateFile.Length: > 0, KeyFile.Length: > 0 } && FindFileProblem(options) is { } problem)
+            yield return problem;
+    }
+
+    private string? FindFileProblem(WebhookOptions options)
+    {
+        try
+        {
+            CertificateFileReader.Read(options.CertificateFile, options.KeyFile, time.GetUtcNow());
+            return null;
+        }
+        catch (InvalidDataException failure)
+        {
+            return failure.Message;
+        }
     }
 }

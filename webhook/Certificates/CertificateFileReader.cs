@@ -14,71 +14,63 @@ internal static class CertificateFileReader
     /// The certificate in use. It is returned if it is still valid and the files are unchanged, because parsing them
     /// and building the chain takes milliseconds.
     /// </param>
-    public static CertificateReadResult Read(
+    /// <exception cref="InvalidDataException">The message names the unusable file and what is wrong with it.</exception>
+    public static LoadedCertificate Read(
         string certificateFile,
         string keyFile,
         DateTimeOffset now,
-        CertificateReadResult.Usable? current = null
+        LoadedCertificate? current = null
     )
     {
-        if (ReadPemFile(certificateFile, "certificate-file", out var certificates) is { } certificateError)
-            return certificateError;
-        if (ReadPemFile(keyFile, "key-file", out var key) is { } keyError)
-            return keyError;
+        var certificates = ReadPemFile(certificateFile, "certificate-file");
+        var key = ReadPemFile(keyFile, "key-file");
         var digest = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(certificates + key)));
         if (current?.Digest == digest && now < current.NotAfter)
             return current;
         try
         {
             var certificate = X509Certificate2.CreateFromPem(certificates, key);
-            if (CheckValidityPeriod(certificate, certificateFile, now) is { } invalid)
-                return invalid;
+            CheckValidityPeriod(certificate, certificateFile, now);
             var chain = new X509Certificate2Collection();
             chain.ImportFromPem(certificates);
-            return CertificateReadResult.Usable.Create(certificate, chain) with { Digest = digest };
+            return new LoadedCertificate(certificate, chain) { Digest = digest };
         }
         catch (Exception exception) when (exception is CryptographicException or ArgumentException)
         {
-            return new CertificateReadResult.Unusable(
+            throw new InvalidDataException(
                 $"key-file: {keyFile} contains no PEM private key that matches the certificate in "
-                    + $"{certificateFile}: {exception.Message}"
+                    + $"{certificateFile}: {exception.Message}",
+                exception
             );
         }
     }
 
-    private static CertificateReadResult.Unusable? CheckValidityPeriod(
-        X509Certificate2 certificate,
-        string file,
-        DateTimeOffset now
-    )
+    private static void CheckValidityPeriod(X509Certificate2 certificate, string file, DateTimeOffset now)
     {
         if (certificate.NotAfter.ToUniversalTime() <= now.UtcDateTime)
-            return new CertificateReadResult.Unusable(
+            throw new InvalidDataException(
                 $"certificate-file: {file} expired at {certificate.NotAfter.ToUniversalTime():u}"
             );
         if (certificate.NotBefore.ToUniversalTime() > now.UtcDateTime)
-            return new CertificateReadResult.Unusable(
+            throw new InvalidDataException(
                 $"certificate-file: {file} is not valid before {certificate.NotBefore.ToUniversalTime():u}"
             );
-        return null;
     }
 
-    private static CertificateReadResult.Unusable? ReadPemFile(string file, string option, out string text)
+    private static string ReadPemFile(string file, string option)
     {
-        text = "";
         try
         {
             if (new FileInfo(file) is { Exists: true, Length: > MaxFileBytes })
-                return new CertificateReadResult.Unusable($"{option}: {file} is larger than 1 MiB");
-            text = File.ReadAllText(file);
+                throw new InvalidDataException($"{option}: {file} is larger than 1 MiB");
+            var text = File.ReadAllText(file);
+            return PemEncoding.TryFind(text, out _)
+                ? text
+                : throw new InvalidDataException($"{option}: {file} is not in PEM format");
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            return new CertificateReadResult.Unusable($"{option}: {file} cannot be read: {exception.Message}");
+            throw new InvalidDataException($"{option}: {file} cannot be read: {exception.Message}", exception);
         }
-
-        return PemEncoding.TryFind(text, out _)
-            ? null
-            : new CertificateReadResult.Unusable($"{option}: {file} is not in PEM format");
     }
 }

@@ -33,27 +33,26 @@ internal sealed class CertificateReloader(
     /// <summary>Reads the files, and serves their certificate if it has changed and is usable.</summary>
     internal void Reload()
     {
-        switch (
-            CertificateFileReader.Read(
+        var current = serving.Current;
+        try
+        {
+            var loaded = CertificateFileReader.Read(
                 options.Value.CertificateFile,
                 options.Value.KeyFile,
                 time.GetUtcNow(),
-                serving.Current
-            )
-        )
-        {
-            case CertificateReadResult.Usable usable when usable.Digest != serving.Current?.Digest:
-                serving.Replace(usable);
-                logger.CertificateLoaded(usable.Certificate.Subject, usable.Certificate.Thumbprint, usable.NotAfter);
-                break;
-            case CertificateReadResult.Unusable unusable when unusable.Reason != _lastReason:
-                _lastReason = unusable.Reason;
-                logger.CertificateKept(serving.Current?.NotAfter ?? default, unusable.Reason);
+                current
+            );
+            _lastReason = null;
+            if (loaded.Digest == current?.Digest)
                 return;
-            case CertificateReadResult.Unusable:
-                return;
+            serving.Replace(loaded);
+            logger.CertificateLoaded(loaded.Certificate.Subject, loaded.Certificate.Thumbprint, loaded.NotAfter);
         }
-
-        _lastReason = null;
+        catch (InvalidDataException failure)
+        {
+            if (failure.Message != _lastReason)
+                logger.CertificateKept(current?.NotAfter ?? default, failure.Message);
+            _lastReason = failure.Message;
+        }
     }
 }

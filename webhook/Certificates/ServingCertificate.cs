@@ -9,11 +9,11 @@ namespace GitOpsKafka.Webhook.Certificates;
 /// </summary>
 internal sealed class ServingCertificate(TimeProvider time)
 {
-    private volatile CertificateReadResult.Usable? _current;
+    private volatile LoadedCertificate? _current;
     private volatile bool _isTrusted = true;
 
     /// <summary>The current certificate, or null until the first one is loaded.</summary>
-    public CertificateReadResult.Usable? Current => _current;
+    public LoadedCertificate? Current => _current;
 
     /// <summary>
     /// Whether API servers trust the certificate, as far as is known. This is not checked for certificates from files.
@@ -32,7 +32,7 @@ internal sealed class ServingCertificate(TimeProvider time)
         : "API servers do not trust the serving certificate: its CA is not in the caBundle";
 
     // The old certificate is not disposed, because a handshake may still be using it.
-    public void Replace(CertificateReadResult.Usable next) => _current = next;
+    public void Replace(LoadedCertificate next) => _current = next;
 
     /// <summary>Returns the TLS options for one handshake, with the current certificate.</summary>
     /// <exception cref="AuthenticationException">No certificate is loaded yet.</exception>

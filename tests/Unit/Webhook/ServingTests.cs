@@ -187,7 +187,7 @@ public sealed class ServingTests
                 current
             )
         );
-        Assert.IsType<CertificateReadResult.Unusable>(
+        Assert.Throws<InvalidDataException>(() =>
             CertificateFileReader.Read(server.Files.Certificate, server.Files.Key, current.NotAfter, current)
         );
     }

@@ -156,10 +156,7 @@ internal sealed class WebhookCaReconciler(
             expiresAt - start,
             start
         );
-        var usable = CertificateReadResult.Usable.Create(
-            X509Certificate2.CreateFromPem(issued.ChainPem, issued.Key.Reveal()),
-            []
-        );
+        var usable = new LoadedCertificate(X509Certificate2.CreateFromPem(issued.ChainPem, issued.Key.Reveal()), []);
         serving.Replace(usable);
         _served = issued.Certificate;
         logger.CertificateLoaded(usable.Certificate.Subject, usable.Certificate.Thumbprint, usable.NotAfter);

@@ -12,7 +12,7 @@ namespace GitOpsKafka.Tests.Unit.Webhook.Certificates;
 internal sealed class ReplicaProcess
 {
     private readonly WebhookCaReconciler _reconciler;
-    private (CertificateReadResult.Usable? Current, Certificate? Parsed) _cached;
+    private (LoadedCertificate? Current, Certificate? Parsed) _cached;
 
     /// <param name="now">The initial time of the replica's clock.</param>
     public ReplicaProcess(FakeWebhookConfigurationApi api, string name, DateTimeOffset now)
