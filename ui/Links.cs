@@ -36,28 +36,12 @@ public static class Links
         key.Kind switch
         {
             "KafkaCluster" or "ExternalKafkaCluster" => Path(Clusters, key.Namespace, key.Name),
-            "KafkaTopic" => Path(Topics, key.Namespace, key.Name),
-            "KafkaUser" => Path(Users, key.Namespace, key.Name),
-            "KafkaConnector" => Path(Connectors, key.Namespace, key.Name),
-            "Schema" => Path(Schemas, key.Namespace, key.Name),
-            "KafkaBackup" => Path(Backups, key.Namespace, key.Name),
-            "KafkaRestore" => Path(Restores, key.Namespace, key.Name),
             "GitSource" => Path("/sources", key.Namespace, key.Name),
-            _ => GenericResource(key),
+            _ => OwnListOf(key.Kind) is { } list ? Path(list, key.Namespace, key.Name) : GenericResource(key),
         };
 
     /// <summary>Returns the list of a kind: its own if there is one, otherwise the generic list.</summary>
-    public static string List(string kind) =>
-        kind switch
-        {
-            "KafkaTopic" => Topics,
-            "KafkaUser" => Users,
-            "KafkaConnector" => Connectors,
-            "Schema" => Schemas,
-            "KafkaBackup" => Backups,
-            "KafkaRestore" => Restores,
-            _ => Path("/resources", kind),
-        };
+    public static string List(string kind) => OwnListOf(kind) ?? Path("/resources", kind);
 
     /// <summary>Returns a list, filtered by the parent of its items.</summary>
     public static string ChildrenOf(string list, ResourceKey parent) =>
@@ -103,6 +87,18 @@ public static class Links
         var query = string.Join('&', pairs);
         return query.Length == 0 ? path : $"{path}?{query}";
     }
+
+    private static string? OwnListOf(string kind) =>
+        kind switch
+        {
+            "KafkaTopic" => Topics,
+            "KafkaUser" => Users,
+            "KafkaConnector" => Connectors,
+            "Schema" => Schemas,
+            "KafkaBackup" => Backups,
+            "KafkaRestore" => Restores,
+            _ => null,
+        };
 
     private static string Path(string prefix, params IEnumerable<string> segments) =>
         $"{prefix}/{string.Join('/', segments.Select(Uri.EscapeDataString))}";

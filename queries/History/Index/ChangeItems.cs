@@ -12,7 +12,7 @@ namespace GitOpsKafka.Queries.History.Index;
 /// <param name="MaxTextLength">The maximum length of one value.</param>
 internal sealed record ChangeItems(int MaxLines, int MaxTextLength)
 {
-    private static readonly JsonSerializerOptions Readable = new()
+    public static readonly JsonSerializerOptions Readable = new()
     {
         // The page encodes the text.
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,

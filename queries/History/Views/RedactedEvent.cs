@@ -1,4 +1,3 @@
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
@@ -11,24 +10,14 @@ namespace GitOpsKafka.Queries.History.Views;
 /// <summary>Formats an event without secrets, and without the parts that a viewer may not see. Pure.</summary>
 internal static class RedactedEvent
 {
-    private const int MaxDepth = 256;
-
     private static readonly string[] AttributeOrder = ["id", "type", "subject", "time"];
-
-    private static readonly JsonSerializerOptions Readable = new()
-    {
-        // The page encodes the text.
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-        WriteIndented = true,
-        MaxDepth = MaxDepth,
-    };
 
     public static string ToJson(EventEnvelope envelope, Viewer viewer)
     {
         // Encoding the event again also drops the fields of newer releases, which this one cannot redact.
         var bytes = EventCodec.Encode(envelope with { Data = WithoutSecrets(envelope.Data) });
         var encoded = JsonNode
-            .Parse(bytes, documentOptions: new JsonDocumentOptions { MaxDepth = MaxDepth })!
+            .Parse(bytes, documentOptions: new JsonDocumentOptions { MaxDepth = ChangeItems.Readable.MaxDepth })!
             .AsObject();
         var data = encoded["data"]!.DeepClone().AsObject();
         HideCommit(data, envelope.Data, viewer);
@@ -41,7 +30,7 @@ internal static class RedactedEvent
         foreach (var name in names.Where(name => name != "data"))
             json[name] = encoded[name]?.DeepClone();
         json["data"] = data;
-        return json.ToJsonString(Readable);
+        return json.ToJsonString(ChangeItems.Readable);
     }
 
     private static PlatformEvent WithoutSecrets(PlatformEvent data) =>
