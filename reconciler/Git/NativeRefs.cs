@@ -13,7 +13,7 @@ internal static class NativeRefs
         try
         {
             Reference[] refs = [.. Repository.ListRemoteReferences(url.Text)];
-            return RemoteRefs.From(
+            return new RemoteRefs(
                 refs.OfType<DirectReference>()
                     .ToDictionary(reference => reference.CanonicalName, reference => reference.TargetIdentifier),
                 HeadOf(refs)

@@ -4,19 +4,22 @@ using GitOpsKafka.Platform.Ports;
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>The references that a repository advertises. Immutable.</summary>
-/// <param name="Head">The branch that HEAD points to; null if it points to none.</param>
-/// <param name="Branches">The commit SHA of each branch, by short name.</param>
 /// <param name="All">The object of each reference, by its advertised name.</param>
-internal sealed record RemoteRefs(
-    string? Head,
-    IReadOnlyDictionary<string, string> Branches,
-    IReadOnlyDictionary<string, string> All
-)
+/// <param name="HeadTarget">The full name of the reference that HEAD points to; null if unknown.</param>
+internal sealed record RemoteRefs(IReadOnlyDictionary<string, string> All, string? HeadTarget)
 {
     /// <summary>Ends the name of the additional entry that gives the final target of an annotated tag.</summary>
     public const string PeeledSuffix = "^{}";
 
     private const string BranchPrefix = "refs/heads/";
+
+    /// <summary>The branch that HEAD points to; null if it points to none.</summary>
+    public string? Head => ShortName(HeadTarget);
+
+    /// <summary>The commit SHA of each branch, by short name.</summary>
+    public IReadOnlyDictionary<string, string> Branches { get; } =
+        All.Where(entry => ShortName(entry.Key) is not null)
+            .ToDictionary(entry => ShortName(entry.Key)!, entry => entry.Value, StringComparer.Ordinal);
 
     /// <summary>The short names of the tags.</summary>
     public IEnumerable<string> Tags =>
@@ -24,16 +27,6 @@ internal sealed record RemoteRefs(
             .Keys.Where(name => !name.EndsWith(PeeledSuffix, StringComparison.Ordinal))
             .Select(GitRefs.TagOf)
             .OfType<string>();
-
-    /// <param name="refs">The name and SHA of each advertised reference.</param>
-    /// <param name="headTarget">The full name of the reference that HEAD points to; null if unknown.</param>
-    public static RemoteRefs From(IReadOnlyDictionary<string, string> refs, string? headTarget) =>
-        new(
-            ShortName(headTarget),
-            refs.Where(entry => ShortName(entry.Key) is not null)
-                .ToDictionary(entry => ShortName(entry.Key)!, entry => entry.Value, StringComparer.Ordinal),
-            refs
-        );
 
     /// <summary>Returns the SHA of the final target of a tag that exists.</summary>
     public string TargetOf(string tag) =>

@@ -55,7 +55,7 @@ internal sealed record RefAdvertisement(RemoteRefs Refs, IReadOnlySet<string> Ca
         }
 
         var head = capabilities.FirstOrDefault(word => word.StartsWith(HeadCapability, StringComparison.Ordinal));
-        return new RefAdvertisement(RemoteRefs.From(refs, head?[HeadCapability.Length..]), capabilities, isShallow);
+        return new RefAdvertisement(new RemoteRefs(refs, head?[HeadCapability.Length..]), capabilities, isShallow);
     }
 
     public static bool IsSha(string text) => text.Length == ShaLength && !text.AsSpan().ContainsAnyExcept(HexDigits);
