@@ -1,6 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Webhook.Admission;
 using GitOpsKafka.Webhook.Auditing;
 using GitOpsKafka.Webhook.Certificates;
@@ -33,14 +33,11 @@ internal static class WebhookServices
                 }
             );
         services.AddSingleton<AdmissionCache>();
-        services.AddSingleton<Func<IRelatedResources>>(provider =>
-            () => provider.GetRequiredService<AdmissionCache>().RelatedResources
+        services.AddSingleton(CreateReviewer);
+        services.AddSingleton<Func<IAccessReviewer>>(provider =>
+            () => provider.GetRequiredService<KubernetesHttpApi>().AccessReviewer
         );
-        services.AddSingleton(provider => new UpdatePreview(
-            provider.GetRequiredService<AdmissionCache>().Observe,
-            provider.GetRequiredService<ILogger<UpdatePreview>>()
-        ));
-        AddReviewers(services);
+        services.AddSingleton<AuthorizingReviewer>();
         services.AddSingleton<AdmissionMetrics>();
         services.AddSingleton<ResponseRecorder>();
         services.AddSingleton<ReviewEndpoint>();
@@ -69,6 +66,12 @@ internal static class WebhookServices
                     .AddInstrumentation(provider => provider.GetRequiredService<AdmissionMetrics>())
                     .AddPrometheusExporter()
             );
+        services
+            .AddReadinessCheck<ShutdownDrain>("shutdown", drain => drain.IsDraining ? "stopping" : null)
+            .AddReadinessCheck<ServingCertificate>("certificate", certificate => certificate.NotReadyReason)
+            .AddReadinessCheck<AdmissionCache>("cluster", cache => cache.NotReadyReason)
+            .AddReadinessCheck<WarmUp>("warm-up", warmUp => warmUp.NotReadyReason)
+            .AddReadinessCheck<AuditWebhookLoop>("audit", audit => audit.NotReadyReason);
         services.AddReviewLimits();
         builder.WebHost.UseKestrelHttpsConfiguration();
         services
@@ -87,47 +90,20 @@ internal static class WebhookServices
         application
             .MapPost(AuditWebhookEntry.PathPrefix + "{token}", reviews.AuditAsync)
             .RequireRateLimiting(ReviewLimits.AuditPolicy);
-        application.MapGet("/healthz", static () => Results.Text("ok"));
-        application.MapGet(
-            "/readyz",
-            static (
-                ShutdownDrain drain,
-                ServingCertificate certificate,
-                AdmissionCache cache,
-                WarmUp warmUp,
-                AuditWebhookLoop audit
-            ) =>
-                (
-                    drain.IsDraining
-                        ? "stopping"
-                        : certificate.NotReadyReason
-                            ?? cache.NotReadyReason
-                            ?? warmUp.NotReadyReason
-                            ?? audit.NotReadyReason
-                )
-                    is { } reason
-                    ? Results.Text(reason, statusCode: 503)
-                    : Results.Text("ok")
-        );
-        application.MapPrometheusScrapingEndpoint();
+        application.MapOperations();
     }
 
-    private static void AddReviewers(IServiceCollection services)
+    private static AdmissionReviewer CreateReviewer(IServiceProvider provider)
     {
-        services.AddSingleton(provider => new AdmissionReviewer(
-            provider.GetRequiredService<Func<IRelatedResources>>(),
-            provider.GetRequiredService<UpdatePreview>(),
-            provider.GetRequiredService<TimeProvider>()
-        )
+        var cache = provider.GetRequiredService<AdmissionCache>();
+        var options = provider.GetRequiredService<IOptions<WebhookOptions>>().Value;
+        var preview = new UpdatePreview(cache.Observe, provider.GetRequiredService<ILogger<UpdatePreview>>());
+        return new AdmissionReviewer(() => cache.RelatedResources, preview, provider.GetRequiredService<TimeProvider>())
         {
-            Observe = provider.GetRequiredService<AdmissionCache>().Observe,
-            InstallNamespace = provider.GetRequiredService<IOptions<WebhookOptions>>().Value.Namespace,
-            WorkerUser = provider.GetRequiredService<IOptions<WebhookOptions>>().Value.WorkerUser,
-        });
-        services.AddSingleton<Func<IAccessReviewer>>(provider =>
-            () => provider.GetRequiredService<KubernetesHttpApi>().AccessReviewer
-        );
-        services.AddSingleton<AuthorizingReviewer>();
+            Observe = cache.Observe,
+            InstallNamespace = options.Namespace,
+            WorkerUser = options.WorkerUser,
+        };
     }
 
     /// <summary>
@@ -148,7 +124,6 @@ internal static class WebhookServices
         services.AddHostedService(provider => provider.GetRequiredService<AdmissionAuditQueue>());
         services.AddSingleton<AuditWebhookLoop>();
         services.AddHostedService(provider => provider.GetRequiredService<AuditWebhookLoop>());
-        services.AddSingleton<AuditReviewer>();
     }
 
     /// <summary>

@@ -48,7 +48,8 @@ internal static class ConsoleHost
         // Register these caches before AddKubernetes, whose default caches hold every generated object.
         services.AddSingleton(provider => KubernetesServices.CreateCaches(provider, ConsoleWatches.Scopes));
         services.AddKubernetes(configuration.GetSection("Kubernetes").Bind).AddKubernetesWatches();
-        services.AddSingleton(CreateReadinessCheck);
+        // Only the first list matters. During an outage, the pages explain more than a proxy's error does.
+        services.AddReadinessCheck<WatchCaches>("kubernetes", caches => caches.IsSynced ? null : caches.WhyNotReady());
         services.AddKafkaAdmins(configuration.GetSection("Kafka").Bind);
         services.AddSingleton<InstalledAuditLog>();
         services.AddAuditIndex(provider => provider.GetRequiredService<InstalledAuditLog>().CreateIndexOptions());
@@ -91,8 +92,8 @@ internal static class ConsoleHost
         var console = configuration.GetSection(ConsoleOptions.Section).Get<ConsoleOptions>() ?? new ConsoleOptions();
         if (!IPEndPoint.TryParse(console.Listen, out var endPoint) || console.HealthPort is < 1 or > IPEndPoint.MaxPort)
             return;
-        Listen(kestrel, endPoint.Address, console.HealthPort, _ => { });
-        Listen(kestrel, endPoint.Address, endPoint.Port, listen =>
+        kestrel.Bind(endPoint.Address, console.HealthPort, _ => { });
+        kestrel.Bind(endPoint.Address, endPoint.Port, listen =>
         {
             if (console.HasCertificate)
                 listen.UseHttps(new TlsHandshakeCallbackOptions { OnConnection = _ => CreateTlsOptionsAsync(listen) });
@@ -101,25 +102,4 @@ internal static class ConsoleHost
 
     private static ValueTask<SslServerAuthenticationOptions> CreateTlsOptionsAsync(ListenOptions listen) =>
         ValueTask.FromResult(listen.ApplicationServices.GetRequiredService<ConsoleCertificate>().CreateTlsOptions());
-
-    private static void Listen(
-        KestrelServerOptions kestrel,
-        IPAddress address,
-        int port,
-        Action<ListenOptions> configure
-    )
-    {
-        // 0.0.0.0 includes IPv6, because some Kubernetes clusters have only IPv6.
-        if (address.Equals(IPAddress.Any))
-            kestrel.ListenAnyIP(port, configure);
-        else
-            kestrel.Listen(address, port, configure);
-    }
-
-    /// <summary>Only the first list matters. During an outage, the pages explain more than a proxy's error does.</summary>
-    private static ReadinessCheck CreateReadinessCheck(IServiceProvider provider)
-    {
-        var caches = provider.GetRequiredService<WatchCaches>();
-        return new ReadinessCheck("kubernetes", () => caches.IsSynced ? null : caches.WhyNotReady());
-    }
 }

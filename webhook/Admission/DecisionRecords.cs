@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
@@ -12,18 +11,17 @@ internal static class DecisionRecords
     /// <summary>
     /// Returns the JSON patch operations that name the user. A restore creates objects with their users.
     /// </summary>
-    public static IEnumerable<JsonObject> RecordUser(ReviewRequest request)
+    public static IEnumerable<PatchOperation> RecordUser(ReviewRequest request)
     {
         if (
             request is not { Operation: Operation.Update, SubResource: "" }
             || MetadataKeys.IsAutomated(request.FieldManager)
         )
             yield break;
-        var name = MetadataKeys.ApprovedBy.Replace("/", "~1", StringComparison.Ordinal);
         if (ApproverOf(request) is { } approver)
-            yield return Add($"/metadata/annotations/{name}", approver);
+            yield return PatchOperation.OnAnnotation("add", MetadataKeys.ApprovedBy, approver);
         if (CancelerOf(request) is { } canceler)
-            yield return Add($"/{KafkaOperation.CanceledByField}", canceler);
+            yield return new PatchOperation("add", $"/{KafkaOperation.CanceledByField}", canceler);
     }
 
     /// <summary>Returns whether the request attributes an approval to another user than its own.</summary>
@@ -56,12 +54,4 @@ internal static class DecisionRecords
 
     private static string? AnnotationOf(JsonElement json, string name) =>
         json.At("metadata", "annotations")?.Text(name);
-
-    private static JsonObject Add(string path, string value) =>
-        new()
-        {
-            ["op"] = "add",
-            ["path"] = path,
-            ["value"] = value,
-        };
 }
