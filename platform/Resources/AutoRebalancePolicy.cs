@@ -18,24 +18,14 @@ public sealed record AutoRebalancePolicy
     )]
     public int ThresholdPercent { get; init; } = 20;
 
-    [
-        DefaultValue("30m"),
-        MinLength(2),
-        MaxLength(16),
-        RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)
-    ]
+    [DefaultValue("30m"), MinLength(2), MaxLength(16), Duration]
     [Description(
         "How long the load must be skewed before a rebalance. Traffic is averaged over half of this time, or 25 "
             + "minutes at most."
     )]
     public string After { get; init; } = "30m";
 
-    [
-        DefaultValue("2h"),
-        MinLength(2),
-        MaxLength(16),
-        RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)
-    ]
+    [DefaultValue("2h"), MinLength(2), MaxLength(16), Duration]
     [Description("The minimum time between the starts of two automatic rebalances.")]
     public string MinInterval { get; init; } = "2h";
 }

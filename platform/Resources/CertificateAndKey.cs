@@ -9,12 +9,7 @@ namespace GitOpsKafka.Platform.Resources;
 /// </summary>
 public record CertificateAndKey
 {
-    [
-        Required,
-        MinLength(1),
-        MaxLength(NamePatterns.MaxSubdomainLength),
-        RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
-    ]
+    [Required, MinLength(1), MaxLength(NamePatterns.MaxSubdomainLength), DnsSubdomain]
     [Description("Name of the Secret, in the same namespace.")]
     public string SecretName { get; init; } = "";
 

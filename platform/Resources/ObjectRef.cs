@@ -6,13 +6,7 @@ namespace GitOpsKafka.Platform.Resources;
 /// <summary>References an object in the same namespace. The referencing field determines its kind. Immutable.</summary>
 public sealed record ObjectRef : IReference
 {
-    [
-        ListKey,
-        Required,
-        MinLength(1),
-        MaxLength(NamePatterns.MaxSubdomainLength),
-        RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
-    ]
+    [ListKey, Required, MinLength(1), MaxLength(NamePatterns.MaxSubdomainLength), DnsSubdomain]
     [Description("Name of the object, in the same namespace.")]
     public string Name { get; init; } = "";
 }

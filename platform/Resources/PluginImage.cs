@@ -6,7 +6,7 @@ namespace GitOpsKafka.Platform.Resources;
 /// <summary>A plugin whose files are in an OCI image. Immutable.</summary>
 public sealed record PluginImage
 {
-    [ListKey, Required, MaxLength(48), RegularExpression(NamePatterns.Label, ErrorMessage = NamePatterns.LabelHint)]
+    [ListKey, Required, MaxLength(48), DnsLabel]
     [Description("Name of the plugin. Its files appear in /opt/kafka/plugins/<name>. Must be unique in the list.")]
     public string Name { get; init; } = "";
 

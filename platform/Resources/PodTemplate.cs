@@ -40,8 +40,7 @@ public sealed record PodTemplate
     [MaxLength(16), Description("Secrets with the credentials for pulling the images.")]
     public IReadOnlyList<ObjectRef> ImagePullSecrets { get; init; } = [];
 
-    [MinLength(1), MaxLength(NamePatterns.MaxSubdomainLength)]
-    [RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)]
+    [MinLength(1), MaxLength(NamePatterns.MaxSubdomainLength), DnsSubdomain]
     [Description("An existing ServiceAccount for the pods, instead of the default one. Its token is not mounted.")]
     public string? ServiceAccountName { get; init; }
 

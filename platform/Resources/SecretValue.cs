@@ -15,12 +15,7 @@ public sealed record SecretValue
 
 public sealed record SecretKeyRef
 {
-    [
-        Required,
-        MinLength(1),
-        MaxLength(NamePatterns.MaxSubdomainLength),
-        RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
-    ]
+    [Required, MinLength(1), MaxLength(NamePatterns.MaxSubdomainLength), DnsSubdomain]
     [Description("Name of the Secret, in the same namespace.")]
     public string Name { get; init; } = "";
 

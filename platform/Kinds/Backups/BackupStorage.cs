@@ -78,8 +78,7 @@ public sealed record S3Credentials
 
 public sealed record VolumeStorage
 {
-    [Required, MinLength(1), MaxLength(NamePatterns.MaxSubdomainLength)]
-    [RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)]
+    [Required, MinLength(1), MaxLength(NamePatterns.MaxSubdomainLength), DnsSubdomain]
     [Description("Name of the PersistentVolumeClaim, in the same namespace. GitOpsKafka never creates or deletes it.")]
     public string ClaimName { get; init; } = "";
 

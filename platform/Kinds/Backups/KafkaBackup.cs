@@ -35,12 +35,11 @@ public sealed record KafkaBackupSpec : BackupPods
     ]
     public BackupStorage Storage { get; init; } = new();
 
-    [DefaultValue("1m"), MinLength(2), MaxLength(32)]
-    [RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
+    [DefaultValue("1m"), MinLength(2), MaxLength(32), Duration]
     [Description("Time between checkpoints, from 5s to 1d. A restore can lose the records of one interval.")]
     public string Interval { get; init; } = "1m";
 
-    [MinLength(2), MaxLength(32), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
+    [MinLength(2), MaxLength(32), Duration]
     [Description(
         "How long a checkpoint stays recoverable, such as 30d. If omitted, nothing expires. Records that Kafka "
             + "still had at the oldest checkpoint are kept, and compacted topics are copied again once per period. "
@@ -89,7 +88,7 @@ public enum BackupCompression
 
 public sealed record BackupDrill
 {
-    [Required, MinLength(2), MaxLength(32), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
+    [Required, MinLength(2), MaxLength(32), Duration]
     [Description("Time from the end of one drill to the start of the next, such as 7d. At least 1m.")]
     public string Interval { get; init; } = "";
 

@@ -7,25 +7,15 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
 /// <summary>Names a Gateway of the Gateway API, or one of its listeners. Immutable.</summary>
 public sealed record GatewayRef
 {
-    [
-        Required,
-        MaxLength(NamePatterns.MaxSubdomainLength),
-        RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
-    ]
+    [Required, MaxLength(NamePatterns.MaxSubdomainLength), DnsSubdomain]
     [Description("Name of the Gateway.")]
     public string Name { get; init; } = "";
 
-    [
-        MaxLength(NamePatterns.MaxLabelLength),
-        RegularExpression(NamePatterns.Label, ErrorMessage = NamePatterns.LabelHint)
-    ]
+    [MaxLength(NamePatterns.MaxLabelLength), DnsLabel]
     [Description("Namespace of the Gateway. Defaults to the namespace of the cluster.")]
     public string? Namespace { get; init; }
 
-    [
-        MaxLength(NamePatterns.MaxSubdomainLength),
-        RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
-    ]
+    [MaxLength(NamePatterns.MaxSubdomainLength), DnsSubdomain]
     [Description(
         "Name of the Gateway's listener, which must have the TLS mode Passthrough. Defaults to all listeners."
     )]

@@ -199,7 +199,7 @@ public sealed record KafkaClusterSpec
     [DefaultValue(false), Description("If true, the cluster cannot be deleted.")]
     public bool DeletionProtection { get; init; }
 
-    [MinLength(2), MaxLength(32), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
+    [MinLength(2), MaxLength(32), Duration]
     [Description(
         "How long a topic, subject or connector is kept after its removal from Git is approved, such as 24h. "
             + "A revert in that time cancels the deletion. If omitted, there is no delay."
@@ -342,12 +342,7 @@ public sealed record RollingPolicy
     )]
     public ConfigValue? MaxUnavailable { get; init; }
 
-    [
-        DefaultValue("10m"),
-        MinLength(2),
-        MaxLength(16),
-        RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)
-    ]
+    [DefaultValue("10m"), MinLength(2), MaxLength(16), Duration]
     [Description(
         "Progress deadline for the restart of one node, such as 10m. If there is no progress for this long, the "
             + "rolling restart is reported as failed. Scaling also fails, and is retried, if no data moves for this "

@@ -24,7 +24,7 @@ public sealed record UpgradePolicy
     )]
     public FinalizePolicy Finalize { get; init; } = FinalizePolicy.Auto;
 
-    [MinLength(2), MaxLength(16), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
+    [MinLength(2), MaxLength(16), Duration]
     [Description(
         "How long all nodes must be ready on the new version before the metadata version is raised, such as "
             + "24h. If omitted, there is no delay."
@@ -34,7 +34,7 @@ public sealed record UpgradePolicy
     /// <summary>
     /// The time in dual-write mode after which a migration is finalized; null if it needs an approval.
     /// </summary>
-    [MinLength(2), MaxLength(16), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
+    [MinLength(2), MaxLength(16), Duration]
     [Description(
         "How long a migration from ZooKeeper to KRaft stays in dual-write mode, such as 72h. An approval of "
             + "the result finalize=kraft ends that time. If omitted, the migration waits for that approval."

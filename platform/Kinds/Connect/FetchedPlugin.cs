@@ -8,12 +8,7 @@ namespace GitOpsKafka.Platform.Kinds.Connect;
 /// <summary>A plugin that Kafka Connect pods download at startup. Immutable.</summary>
 public sealed record FetchedPlugin
 {
-    [
-        ListKey,
-        Required,
-        MaxLength(NamePatterns.MaxLabelLength),
-        RegularExpression(NamePatterns.Label, ErrorMessage = NamePatterns.LabelHint)
-    ]
+    [ListKey, Required, MaxLength(NamePatterns.MaxLabelLength), DnsLabel]
     [Description("Name of the plugin and of its directory. Must be unique in the list.")]
     public string Name { get; init; } = "";
 

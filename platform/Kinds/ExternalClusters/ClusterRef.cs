@@ -12,20 +12,11 @@ public sealed record ClusterRef : IReference
     [Description("Either KafkaCluster or ExternalKafkaCluster. Defaults to KafkaCluster.")]
     public string? Kind { get; init; }
 
-    [
-        Required,
-        MinLength(1),
-        MaxLength(NamePatterns.MaxSubdomainLength),
-        RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
-    ]
+    [Required, MinLength(1), MaxLength(NamePatterns.MaxSubdomainLength), DnsSubdomain]
     [Description("Name of the cluster.")]
     public string Name { get; init; } = "";
 
-    [
-        MinLength(1),
-        MaxLength(NamePatterns.MaxLabelLength),
-        RegularExpression(NamePatterns.Label, ErrorMessage = NamePatterns.LabelHint)
-    ]
+    [MinLength(1), MaxLength(NamePatterns.MaxLabelLength), DnsLabel]
     [Description(
         "Namespace of the cluster. Defaults to the namespace of this resource. "
             + "A cluster in another namespace must list this namespace in spec.tenants."

@@ -163,7 +163,7 @@ public sealed record ExternalKafkaClusterSpec
     )]
     public bool AllowDeletion { get; init; }
 
-    [MinLength(2), MaxLength(32), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
+    [MinLength(2), MaxLength(32), Duration]
     [Description(
         "How long a topic, subject or connector is kept after its removal from Git is approved, such as 24h. "
             + "A revert in that time cancels the deletion. If omitted, there is no delay."

@@ -12,12 +12,7 @@ public sealed record LocalClusterRef : IReference
     [Description("Either KafkaCluster or ExternalKafkaCluster. Defaults to KafkaCluster.")]
     public string? Kind { get; init; }
 
-    [
-        Required,
-        MinLength(1),
-        MaxLength(NamePatterns.MaxSubdomainLength),
-        RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
-    ]
+    [Required, MinLength(1), MaxLength(NamePatterns.MaxSubdomainLength), DnsSubdomain]
     [Description("Name of the cluster, in the same namespace.")]
     public string Name { get; init; } = "";
 }

@@ -89,7 +89,7 @@ public abstract record ExternalServiceSpec
     )]
     public bool AllowDeletion { get; init; }
 
-    [MinLength(2), MaxLength(32), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
+    [MinLength(2), MaxLength(32), Duration]
     [Description(
         "How long a subject or connector is kept after Git has removed it, such as 24h. "
             + "A revert in that time cancels the deletion. If omitted, there is no delay."

@@ -13,20 +13,11 @@ public sealed record RegistryRef : IReference
     [Description("Either SchemaRegistry or ExternalSchemaRegistry. Defaults to SchemaRegistry.")]
     public string? Kind { get; init; }
 
-    [
-        Required,
-        MinLength(1),
-        MaxLength(NamePatterns.MaxSubdomainLength),
-        RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
-    ]
+    [Required, MinLength(1), MaxLength(NamePatterns.MaxSubdomainLength), DnsSubdomain]
     [Description("Name of the registry.")]
     public string Name { get; init; } = "";
 
-    [
-        MinLength(1),
-        MaxLength(NamePatterns.MaxLabelLength),
-        RegularExpression(NamePatterns.Label, ErrorMessage = NamePatterns.LabelHint)
-    ]
+    [MinLength(1), MaxLength(NamePatterns.MaxLabelLength), DnsLabel]
     [Description(
         "Namespace of the registry. Defaults to the namespace of this resource. Only an "
             + "ExternalSchemaRegistry can be in another namespace, and it must list this namespace in spec.tenants."

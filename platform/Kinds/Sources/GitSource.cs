@@ -64,12 +64,7 @@ public sealed record GitSourceSpec
     [Description("Configures the Helm charts under the path.")]
     public HelmSpec? Helm { get; init; }
 
-    [
-        DefaultValue("1m"),
-        MinLength(2),
-        MaxLength(16),
-        RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)
-    ]
+    [DefaultValue("1m"), MinLength(2), MaxLength(16), Duration]
     [Description("Interval at which the branch is polled, such as 1m. A push webhook triggers an earlier fetch.")]
     public string Interval { get; init; } = "1m";
 

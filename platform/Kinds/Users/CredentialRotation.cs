@@ -9,12 +9,7 @@ public sealed record CredentialRotation
 {
     public const string DefaultGracePeriod = "1h";
 
-    [
-        DefaultValue(DefaultGracePeriod),
-        MinLength(2),
-        MaxLength(16),
-        RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)
-    ]
+    [DefaultValue(DefaultGracePeriod), MinLength(2), MaxLength(16), Duration]
     [Description(
         "How long the previous credential keeps working after a rotation, such as 1h. "
             + "A new value also applies to a grace period that is in progress."

@@ -7,11 +7,7 @@ namespace GitOpsKafka.Platform.Kinds.Users;
 /// <summary>Configures the Secret that is generated for a user. Immutable.</summary>
 public sealed record UserSecret
 {
-    [
-        MinLength(1),
-        MaxLength(NamePatterns.MaxSubdomainLength),
-        RegularExpression(NamePatterns.Subdomain, ErrorMessage = NamePatterns.SubdomainHint)
-    ]
+    [MinLength(1), MaxLength(NamePatterns.MaxSubdomainLength), DnsSubdomain]
     [Description("Name of the Secret. Defaults to metadata.name.")]
     public string? Name { get; init; }
 

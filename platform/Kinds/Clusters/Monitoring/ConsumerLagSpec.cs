@@ -14,8 +14,7 @@ public sealed record ConsumerLagSpec
     [DefaultValue(true), Description("If true, the worker polls the consumer groups and exports their lag as metrics.")]
     public bool Enabled { get; init; } = true;
 
-    [DefaultValue("30s"), MinLength(2), MaxLength(16)]
-    [RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
+    [DefaultValue("30s"), MinLength(2), MaxLength(16), Duration]
     [Description("Time between two polls, from 1s to 1h.")]
     public string Interval { get; init; } = "30s";
 

@@ -16,16 +16,14 @@ public sealed record ObjectivesSpec
     )]
     public ConfigValue? Availability { get; init; }
 
-    [MinLength(2), MaxLength(16)]
-    [RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
+    [MinLength(2), MaxLength(16), Duration]
     [Description(
         "Time in which 99% of the successful probes must be produced and consumed, such as 250ms. "
             + "Must be less than canary.timeout. If omitted, latency has no objective."
     )]
     public string? LatencyP99 { get; init; }
 
-    [DefaultValue("30d"), MinLength(2), MaxLength(16)]
-    [RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
+    [DefaultValue("30d"), MinLength(2), MaxLength(16), Duration]
     [Description("Rolling period to which the objectives and their error budgets apply, from 1h to 90d.")]
     public string Window { get; init; } = "30d";
 
@@ -41,8 +39,7 @@ public sealed record ObjectivesSpec
     )]
     public int PauseBurnRate { get; init; } = 10;
 
-    [DefaultValue("1m"), MinLength(2), MaxLength(16)]
-    [RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
+    [DefaultValue("1m"), MinLength(2), MaxLength(16), Duration]
     [Description(
         "Period over which the burn rate for pauses is measured, from 10s to 30m. "
             + "A paused change resumes at most this long after the last failed or slow probe."

@@ -116,12 +116,7 @@ public sealed record ProxyConsumer
     [Description("Not supported, and rejected if set. The number of consumer instances per pod is unlimited.")]
     public int? MaxInstances { get; init; }
 
-    [
-        DefaultValue("5m"),
-        MinLength(2),
-        MaxLength(16),
-        RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)
-    ]
+    [DefaultValue("5m"), MinLength(2), MaxLength(16), Duration]
     [Description("Time after which an idle consumer instance is deleted, such as 5m.")]
     public string IdleTimeout { get; init; } = "5m";
 }
