@@ -28,10 +28,10 @@ public sealed class PumpOptions
     /// <value>Default: requested, blocked, unblocked and confirmed changes.</value>
     public IReadOnlyList<string> EventTypes { get; set; } =
     [
-        PlatformEvent.ChangeRequested.TypeName,
-        PlatformEvent.ChangeBlocked.TypeName,
-        PlatformEvent.ChangeUnblocked.TypeName,
-        PlatformEvent.ChangeConfirmed.TypeName,
+        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeRequested>(),
+        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeBlocked>(),
+        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeUnblocked>(),
+        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeConfirmed>(),
     ];
 
     /// <summary>

@@ -36,7 +36,7 @@ internal sealed class ChainLink
             );
             if (record.Key != attributes.PartitionKey || record.Key != attributes.Subject.ToString())
                 findings.Add(new AuditLogFinding.KeyMismatch(position, record.Key, attributes.PartitionKey));
-            if (attributes.Type == PlatformEvent.TopicRecreated.TypeName)
+            if (attributes.Type == EventTypes.NameOf<PlatformEvent.TopicRecreated>())
                 findings.Add(new AuditLogFinding.Recreated(position));
             return new ChainLink(
                 position,

@@ -28,9 +28,6 @@ public static class EventCodec
         AllowDuplicateProperties = false,
     };
 
-    /// <summary>The CloudEvents types that this release can decode.</summary>
-    public static IEnumerable<string> KnownTypes => EventTypes.ByName.Keys;
-
     public static byte[] Encode(EventEnvelope envelope) => WithChain(EncodeWithoutChain(envelope), envelope.Chain);
 
     /// <summary>

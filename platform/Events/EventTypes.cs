@@ -3,37 +3,37 @@ using System.Collections.Frozen;
 namespace GitOpsKafka.Platform.Events;
 
 /// <summary>Maps each CloudEvents type to its record type. A test verifies that the map is complete.</summary>
-internal static class EventTypes
+public static class EventTypes
 {
     public static FrozenDictionary<string, Type> ByName { get; } =
         new Dictionary<string, Type>
         {
-            [PlatformEvent.RevisionObserved.TypeName] = typeof(PlatformEvent.RevisionObserved),
-            [PlatformEvent.RevisionRejected.TypeName] = typeof(PlatformEvent.RevisionRejected),
-            [PlatformEvent.ChangeRequested.TypeName] = typeof(PlatformEvent.ChangeRequested),
-            [PlatformEvent.ChangeBlocked.TypeName] = typeof(PlatformEvent.ChangeBlocked),
-            [PlatformEvent.ChangeUnblocked.TypeName] = typeof(PlatformEvent.ChangeUnblocked),
-            [PlatformEvent.ChangeConfirmed.TypeName] = typeof(PlatformEvent.ChangeConfirmed),
-            [PlatformEvent.ReconciliationSuspended.TypeName] = typeof(PlatformEvent.ReconciliationSuspended),
-            [PlatformEvent.ReconciliationResumed.TypeName] = typeof(PlatformEvent.ReconciliationResumed),
-            [PlatformEvent.ChangeStarted.TypeName] = typeof(PlatformEvent.ChangeStarted),
-            [PlatformEvent.ChangeProgressed.TypeName] = typeof(PlatformEvent.ChangeProgressed),
-            [PlatformEvent.ChangeApplied.TypeName] = typeof(PlatformEvent.ChangeApplied),
-            [PlatformEvent.ChangeFailed.TypeName] = typeof(PlatformEvent.ChangeFailed),
-            [PlatformEvent.ChangeSuperseded.TypeName] = typeof(PlatformEvent.ChangeSuperseded),
-            [PlatformEvent.ChangeUnchanged.TypeName] = typeof(PlatformEvent.ChangeUnchanged),
-            [PlatformEvent.DriftDetected.TypeName] = typeof(PlatformEvent.DriftDetected),
-            [PlatformEvent.TopicRecreated.TypeName] = typeof(PlatformEvent.TopicRecreated),
-            [PlatformEvent.WriteStarted.TypeName] = typeof(PlatformEvent.WriteStarted),
-            [PlatformEvent.WriteFinished.TypeName] = typeof(PlatformEvent.WriteFinished),
-            [PlatformEvent.OperationDecided.TypeName] = typeof(PlatformEvent.OperationDecided),
-            [PlatformEvent.DiskLost.TypeName] = typeof(PlatformEvent.DiskLost),
-            [PlatformEvent.GapDetected.TypeName] = typeof(PlatformEvent.GapDetected),
-            [PlatformEvent.GapAccepted.TypeName] = typeof(PlatformEvent.GapAccepted),
-            [PlatformEvent.CheckpointStored.TypeName] = typeof(PlatformEvent.CheckpointStored),
-            [PlatformEvent.DrillFinished.TypeName] = typeof(PlatformEvent.DrillFinished),
-            [PlatformEvent.RestoreStarted.TypeName] = typeof(PlatformEvent.RestoreStarted),
-            [PlatformEvent.RestoreFinished.TypeName] = typeof(PlatformEvent.RestoreFinished),
+            ["io.gitopskafka.revision.observed.v1"] = typeof(PlatformEvent.RevisionObserved),
+            ["io.gitopskafka.revision.rejected.v1"] = typeof(PlatformEvent.RevisionRejected),
+            ["io.gitopskafka.change.requested.v1"] = typeof(PlatformEvent.ChangeRequested),
+            ["io.gitopskafka.change.blocked.v1"] = typeof(PlatformEvent.ChangeBlocked),
+            ["io.gitopskafka.change.unblocked.v1"] = typeof(PlatformEvent.ChangeUnblocked),
+            ["io.gitopskafka.change.confirmed.v1"] = typeof(PlatformEvent.ChangeConfirmed),
+            ["io.gitopskafka.reconciliation.suspended.v1"] = typeof(PlatformEvent.ReconciliationSuspended),
+            ["io.gitopskafka.reconciliation.resumed.v1"] = typeof(PlatformEvent.ReconciliationResumed),
+            ["io.gitopskafka.change.started.v1"] = typeof(PlatformEvent.ChangeStarted),
+            ["io.gitopskafka.change.progressed.v1"] = typeof(PlatformEvent.ChangeProgressed),
+            ["io.gitopskafka.change.applied.v1"] = typeof(PlatformEvent.ChangeApplied),
+            ["io.gitopskafka.change.failed.v1"] = typeof(PlatformEvent.ChangeFailed),
+            ["io.gitopskafka.change.superseded.v1"] = typeof(PlatformEvent.ChangeSuperseded),
+            ["io.gitopskafka.change.unchanged.v1"] = typeof(PlatformEvent.ChangeUnchanged),
+            ["io.gitopskafka.drift.detected.v1"] = typeof(PlatformEvent.DriftDetected),
+            ["io.gitopskafka.audit.recreated.v1"] = typeof(PlatformEvent.TopicRecreated),
+            ["io.gitopskafka.write.started.v1"] = typeof(PlatformEvent.WriteStarted),
+            ["io.gitopskafka.write.finished.v1"] = typeof(PlatformEvent.WriteFinished),
+            ["io.gitopskafka.operation.decided.v1"] = typeof(PlatformEvent.OperationDecided),
+            ["io.gitopskafka.disk.lost.v1"] = typeof(PlatformEvent.DiskLost),
+            ["io.gitopskafka.gap.detected.v1"] = typeof(PlatformEvent.GapDetected),
+            ["io.gitopskafka.gap.accepted.v1"] = typeof(PlatformEvent.GapAccepted),
+            ["io.gitopskafka.checkpoint.stored.v1"] = typeof(PlatformEvent.CheckpointStored),
+            ["io.gitopskafka.drill.finished.v1"] = typeof(PlatformEvent.DrillFinished),
+            ["io.gitopskafka.restore.started.v1"] = typeof(PlatformEvent.RestoreStarted),
+            ["io.gitopskafka.restore.finished.v1"] = typeof(PlatformEvent.RestoreFinished),
             [PlatformEvent.AdmissionReviewed.AllowedTypeName] = typeof(PlatformEvent.AdmissionReviewed),
             [PlatformEvent.AdmissionReviewed.DeniedTypeName] = typeof(PlatformEvent.AdmissionReviewed),
         }.ToFrozenDictionary();
@@ -43,5 +43,8 @@ internal static class EventTypes
         .ToFrozenDictionary(entry => entry.Value, entry => entry.Key);
 
     /// <summary>Returns the name of a type of event that has only one name.</summary>
-    public static string NameOf(Type type) => Names[type];
+    public static string NameOf<TEvent>()
+        where TEvent : PlatformEvent => NameOf(typeof(TEvent));
+
+    internal static string NameOf(Type type) => Names[type];
 }

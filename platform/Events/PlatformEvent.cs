@@ -32,8 +32,6 @@ public abstract record PlatformEvent
     /// <param name="Warnings">The messages of the rules that only warn.</param>
     public sealed record RevisionObserved(Commit Commit, int Resources, ImmutableArray<string> Warnings) : PlatformEvent
     {
-        public const string TypeName = "io.gitopskafka.revision.observed.v1";
-
         /// <summary>If the history was rewritten, the last active commit, which this one does not contain.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? Replaces { get; init; }
@@ -59,8 +57,6 @@ public abstract record PlatformEvent
     /// <param name="Errors">The first 200 errors, each with its file, line and column.</param>
     public sealed record RevisionRejected(Commit Commit, ImmutableArray<string> Errors) : PlatformEvent
     {
-        public const string TypeName = "io.gitopskafka.revision.rejected.v1";
-
         /// <summary>Number of further errors that are not listed. Absent from the JSON when 0.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public int OmittedErrors { get; init; }
@@ -83,8 +79,6 @@ public abstract record PlatformEvent
         JsonElement Manifest
     ) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.change.requested.v1";
-
         /// <summary>The term of the reconciler that published the event. Absent without leader election.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public LeaderTerm? Leader { get; init; }
@@ -166,8 +160,6 @@ public abstract record PlatformEvent
         ImmutableArray<EffectData> Effects
     ) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.change.blocked.v1";
-
         /// <summary>The length of a deletion delay that starts with this event. Absent for other blocks.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public long? DelaySeconds { get; init; }
@@ -212,8 +204,6 @@ public abstract record PlatformEvent
     /// <param name="Since">When the status first reported the block, or when a creation was blocked.</param>
     public sealed record ChangeUnblocked(ResourceKey Resource, string Reason, DateTimeOffset Since) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.change.unblocked.v1";
-
         /// <summary>The commit that has restored the manifest of a waiting deletion. Absent for other blocks.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Commit? RestoredBy { get; init; }
@@ -236,8 +226,6 @@ public abstract record PlatformEvent
     /// <param name="Token">Identifies the manifest and the time of the request for confirmation.</param>
     public sealed record ChangeConfirmed(ResourceKey Resource, string Token) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.change.confirmed.v1";
-
         public override string EventId => $"{Resource}/{Token}/confirmed";
     }
 
@@ -253,8 +241,6 @@ public abstract record PlatformEvent
         DateTimeOffset Since
     ) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.reconciliation.suspended.v1";
-
         public override string EventId => $"{Resource}/{Since:yyyyMMddTHHmmssZ}/suspended";
     }
 
@@ -262,8 +248,6 @@ public abstract record PlatformEvent
     /// <param name="Since">The time at which the suspension began.</param>
     public sealed record ReconciliationResumed(ResourceKey Resource, DateTimeOffset Since) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.reconciliation.resumed.v1";
-
         public override string EventId => $"{Resource}/{Since:yyyyMMddTHHmmssZ}/resumed";
     }
 
@@ -271,8 +255,6 @@ public abstract record PlatformEvent
     public sealed record ChangeStarted(string ChangeId, ResourceKey Resource, string Worker, int Attempt)
         : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.change.started.v1";
-
         public override string EventId => $"{ChangeId}/started/{Attempt}";
     }
 
@@ -284,8 +266,6 @@ public abstract record PlatformEvent
     public sealed record ChangeProgressed(string ChangeId, ResourceKey Resource, string Step, int Done, int Total)
         : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.change.progressed.v1";
-
         /// <summary>
         /// The partition moves that Kafka started in this step. Null if nothing moves, and in events from older
         /// releases.
@@ -341,8 +321,6 @@ public abstract record PlatformEvent
         bool IsResumed
     ) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.change.applied.v1";
-
         /// <summary>What the canary measured during the change. Absent if it completed no probe in that time.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ClientImpactData? Clients { get; init; }
@@ -363,8 +341,6 @@ public abstract record PlatformEvent
         int Attempt
     ) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.change.failed.v1";
-
         /// <summary>The effects that this run had applied, one line each. Absent if there are none.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<string>? Effects { get; init; }
@@ -380,8 +356,6 @@ public abstract record PlatformEvent
     /// <param name="By">The sequence number of the newer commit.</param>
     public sealed record ChangeSuperseded(string ChangeId, ResourceKey Resource, long By) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.change.superseded.v1";
-
         /// <summary>The effects that this run had applied, one line each. Absent if there are none.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<string>? Effects { get; init; }
@@ -407,8 +381,6 @@ public abstract record PlatformEvent
     /// <summary>The live state already matched the change.</summary>
     public sealed record ChangeUnchanged(string ChangeId, ResourceKey Resource) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.change.unchanged.v1";
-
         public override string EventId => $"{ChangeId}/unchanged";
     }
 
@@ -423,8 +395,6 @@ public abstract record PlatformEvent
         ImmutableArray<FieldDelta> Deltas
     ) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.drift.detected.v1";
-
         /// <summary>
         /// Whether something changed on an external server that no resource declares. No change follows, and each delta
         /// leads from the previous value to the current one. Absent from the JSON when false.
@@ -443,8 +413,6 @@ public abstract record PlatformEvent
     /// <param name="TopicId">The id of the topic that replaced it.</param>
     public sealed record TopicRecreated(ResourceKey Resource, string PreviousTopicId, string TopicId) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.audit.recreated.v1";
-
         public override string EventId => $"{PreviousTopicId}/{TopicId}/recreated";
     }
 
@@ -461,11 +429,8 @@ public abstract record PlatformEvent
         string Description,
         string Worker,
         DateTimeOffset StartedAt
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.write.started.v1";
-        public override string EventType => TypeName;
-        public override ResourceKey About => Resource;
         public override string EventId => $"{IdOfWrite(Resource, Description, StartedAt)}/started";
     }
 
@@ -483,11 +448,8 @@ public abstract record PlatformEvent
         string Description,
         DateTimeOffset StartedAt,
         WriteResult Result
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.write.finished.v1";
-        public override string EventType => TypeName;
-        public override ResourceKey About => Resource;
         public override string EventId => $"{IdOfWrite(Resource, Description, StartedAt)}/finished/{Result}";
     }
 
@@ -513,11 +475,8 @@ public abstract record PlatformEvent
         string? Message,
         string? Sha,
         ImmutableArray<string> Details
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.operation.decided.v1";
-        public override string EventType => TypeName;
-        public override ResourceKey About => Resource;
         public override string EventId => $"{IdOfWrite(Resource, Operation, DecidedAt)}/{Attempt}/{Decision}";
     }
 
@@ -527,11 +486,8 @@ public abstract record PlatformEvent
     /// <param name="PreviousId">The UID of the previous PVC, or the id of the previous directory.</param>
     /// <param name="Id">The UID of the current PVC, or the id of the current directory.</param>
     public sealed record DiskLost(ResourceKey Resource, string Pod, string? Pvc, string PreviousId, string Id)
-        : PlatformEvent
+        : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.disk.lost.v1";
-        public override string EventType => TypeName;
-        public override ResourceKey About => Resource;
         public override string EventId => $"{PreviousId}/{Id}/lost";
     }
 
@@ -553,11 +509,8 @@ public abstract record PlatformEvent
         long LastOffset,
         string Reason,
         DateTimeOffset DetectedAt
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.gap.detected.v1";
-        public override string EventType => TypeName;
-        public override ResourceKey About => Resource;
         public override string EventId =>
             Planner.Hash([$"{Resource}", $"{Topic}/{Partition}/{FirstOffset}/{LastOffset}", Reason, $"{DetectedAt:O}"])
             + "/gap";
@@ -576,11 +529,8 @@ public abstract record PlatformEvent
         long FirstOffset,
         long LastOffset,
         string GapsId
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.gap.accepted.v1";
-        public override string EventType => TypeName;
-        public override ResourceKey About => Resource;
         public override string EventId =>
             Planner.Hash([$"{Resource}", $"{Topic}/{Partition}/{FirstOffset}/{LastOffset}", GapsId]) + "/accepted";
     }
@@ -596,11 +546,8 @@ public abstract record PlatformEvent
         DateTimeOffset Time,
         string Hash,
         string? Commit
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.checkpoint.stored.v1";
-        public override string EventType => TypeName;
-        public override ResourceKey About => Resource;
         public override string EventId => $"{Hash}/checkpoint";
     }
 
@@ -619,11 +566,8 @@ public abstract record PlatformEvent
         long DurationMs,
         string? Reason,
         string? Message
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.drill.finished.v1";
-        public override string EventType => TypeName;
-        public override ResourceKey About => Resource;
         public override string EventId => $"{Resource}/{FinishedAt:yyyyMMddTHHmmssZ}/drill";
     }
 
@@ -640,11 +584,8 @@ public abstract record PlatformEvent
         string Hash,
         int Topics,
         long Records
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.restore.started.v1";
-        public override string EventType => TypeName;
-        public override ResourceKey About => Resource;
         public override string EventId => $"{Uid}/restore/started";
     }
 
@@ -669,11 +610,8 @@ public abstract record PlatformEvent
         bool WasAlreadyCompleted,
         string? Reason,
         string? Message
-    ) : PlatformEvent
+    ) : ResourceEvent
     {
-        public const string TypeName = "io.gitopskafka.restore.finished.v1";
-        public override string EventType => TypeName;
-        public override ResourceKey About => Resource;
         public override string EventId => $"{Uid}/restore/{Reason ?? "completed"}";
     }
 

@@ -16,7 +16,7 @@ public static class EventText
     /// </summary>
     public static string ShortType(PlatformEvent data) => ShortType(data.EventType);
 
-    /// <param name="type">One of <see cref="EventCodec.KnownTypes"/>.</param>
+    /// <param name="type">A key of <see cref="EventTypes.ByName"/>.</param>
     public static string ShortType(string type) => type[TypePrefix.Length..type.LastIndexOf('.')];
 
     public static string ShortId(string changeId) => changeId.Length > 8 ? changeId[..8] : changeId;

@@ -193,8 +193,8 @@ public sealed class MainJobTests(ITestOutputHelper output)
             .Select(line => JsonElement.Parse(JsonElement.Parse(line).GetProperty("value").GetBytesFromBase64()))
             .ToLookup(entry => entry.Text("type"));
         var applied =
-            from request in events[PlatformEvent.ChangeRequested.TypeName]
-            join outcome in events[PlatformEvent.ChangeApplied.TypeName]
+            from request in events[EventTypes.NameOf<PlatformEvent.ChangeRequested>()]
+            join outcome in events[EventTypes.NameOf<PlatformEvent.ChangeApplied>()]
                 on request.GetProperty("data").Text("changeId") equals outcome.GetProperty("data").Text("changeId")
             where request.Text("subject") == "KafkaCluster/streaming/main"
             select request.GetProperty("data").GetProperty("cause");

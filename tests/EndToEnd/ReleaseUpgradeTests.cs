@@ -351,10 +351,10 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
         var changes = await cluster.RunCliAsync(["audit", "list", .. connection]);
         cluster.Output.WriteLine(changes.EnsureSuccess().Output);
 
-        Assert.Contains(published[PlatformEvent.ChangeApplied.TypeName], entry =>
+        Assert.Contains(published[EventTypes.NameOf<PlatformEvent.ChangeApplied>()], entry =>
             entry.Contains("refunds.v1", StringComparison.Ordinal)
         );
-        var drift = string.Join('\n', published[PlatformEvent.DriftDetected.TypeName]);
+        var drift = string.Join('\n', published[EventTypes.NameOf<PlatformEvent.DriftDetected>()]);
         Assert.True(drift.Length == 0, drift);
     }
 }

@@ -61,7 +61,7 @@ public sealed class AuditLogQuery(AuditIndex index, VerificationMonitor verifica
 
     private static ImmutableArray<string> ListTypes()
     {
-        var types = EventCodec.KnownTypes.Select(EventText.ShortType).ToList();
+        var types = EventTypes.ByName.Keys.Select(EventText.ShortType).ToList();
         var groups = types
             .CountBy(type => type.Split('.')[0])
             .Where(group => group.Value > 1)

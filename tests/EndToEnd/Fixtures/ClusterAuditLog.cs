@@ -60,7 +60,7 @@ internal sealed class ClusterAuditLog(RealPlatform platform, string cluster, Dat
             .GetProperty("events")
             .EnumerateArray()
         let published = entry.GetProperty("event")
-        where published.GetProperty("type").ValueEquals(PlatformEvent.ChangeProgressed.TypeName)
+        where published.GetProperty("type").ValueEquals(EventTypes.NameOf<PlatformEvent.ChangeProgressed>())
         let progress = published.GetProperty("data")
         where !progress.TryGetProperty("copying", out _)
         select progress;

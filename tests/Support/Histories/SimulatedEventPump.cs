@@ -96,7 +96,7 @@ internal sealed class SimulatedEventPump(
 
     private async Task DeliverBlockAsync(BusRecord record, CancellationToken cancellationToken)
     {
-        if (record.Event.EventType == PlatformEvent.ChangeConfirmed.TypeName)
+        if (record.Event.EventType == EventTypes.NameOf<PlatformEvent.ChangeConfirmed>())
             await reportBlock(record.Event, CancellationToken.None, cancellationToken);
         if (!IsBlockEvent(record))
             return;
