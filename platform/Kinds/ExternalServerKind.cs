@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -17,8 +16,6 @@ public abstract class ExternalServerKind<TServer>(string plural) : ServerObjectK
     public override ReferenceField? Parent => null;
 
     public override DeletionPolicy Deletion { get; } = new(RiskClass.Safe, ProtectionRule.None, NeedsTeardown: false);
-
-    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 
     /// <summary>Returns true, because the plan of the resource itself uses no server.</summary>
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) => true;

@@ -26,8 +26,8 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>The reference to the resource that this kind belongs to; null if it has no parent.</summary>
     public abstract ReferenceField? Parent { get; }
 
-    /// <summary>The references to resources other than the parent. May be empty.</summary>
-    public abstract ImmutableArray<ReferenceField> OtherReferences { get; }
+    /// <summary>The references to resources other than the parent. Default none.</summary>
+    public virtual ImmutableArray<ReferenceField> OtherReferences => [];
 
     /// <summary>What the deletion of a resource of this kind means.</summary>
     public abstract DeletionPolicy Deletion { get; }
@@ -41,8 +41,8 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// </summary>
     public abstract ImmutableArray<ResourceType> WatchedTypes { get; }
 
-    /// <summary>The annotations with the reserved prefix that only this kind allows. May be empty.</summary>
-    public abstract ImmutableArray<string> AllowedAnnotations { get; }
+    /// <summary>The annotations with the reserved prefix that only this kind allows. Default none.</summary>
+    public virtual ImmutableArray<string> AllowedAnnotations => [];
 
     /// <summary>Those of <see cref="AllowedAnnotations"/> that only a worker may set. Default none.</summary>
     public virtual ImmutableArray<string> WorkerAnnotations => [];
@@ -134,8 +134,8 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <returns>Null if a user has paused the change, so that there is no limit.</returns>
     internal virtual TimeSpan? AllowedWaitOf(KubeObject live) => TimeSpan.Zero;
 
-    /// <summary>Returns which concurrency limit applies to a change with these deltas.</summary>
-    public abstract ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas);
+    /// <summary>Returns which concurrency limit applies to a change with these deltas. Default short.</summary>
+    public virtual ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 
     /// <summary>Returns whether <c>spec.deletionProtection</c> is true.</summary>
     public abstract bool IsDeletionProtected(Resource resource);
@@ -149,6 +149,12 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
 
     /// <summary>Returns whether another tool's deletion removes the object from its server although Git declares it.</summary>
     internal virtual bool IsRemovedBeforeRecreation(KubeObject live) => false;
+
+    /// <summary>
+    /// Returns whether the content of an object that was restored without its labels and owners shows that it was
+    /// generated for the named resource. Default false.
+    /// </summary>
+    internal virtual bool Recognizes(string resourceName, KubeObject live) => false;
 
     /// <summary>Returns the parent of a resource, or null if it references none.</summary>
     public ResourceKey? ParentOf(Resource resource) => Parent?.TargetOf(resource);

@@ -4,20 +4,11 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds;
 
-/// <summary>
-/// The base class of a kind that runs no pods and generates no objects. By default, it references only its parent and
-/// allows no annotations of its own.
-/// </summary>
+/// <summary>The base class of a kind that runs no pods and generates no objects.</summary>
 public abstract class ServerObjectKind<TResource>(string plural) : KindDefinition<TResource>(plural)
     where TResource : Resource
 {
     public override KindCategory Category => KindCategory.ServerObject;
-
-    public override ImmutableArray<ReferenceField> OtherReferences => [];
-
-    public override ImmutableArray<string> AllowedAnnotations => [];
-
-    public sealed override ScalePaths? Scale => null;
 
     public sealed override ImmutableArray<ResourceType> GeneratedTypes => [];
 

@@ -24,8 +24,6 @@ public abstract class StatelessKindDefinition<TResource>(string plural)
 
     public override ImmutableArray<ResourceType> WatchedTypes => GeneratedTypes.Add(ResourceType.Pods);
 
-    public override ImmutableArray<string> AllowedAnnotations => [];
-
     public PodGroup[] PodGroupsOf(Resource resource)
     {
         var pods = PodsOf((TResource)resource);

@@ -25,6 +25,4 @@ public sealed class OperationKind : ResourceKind
         new("Reason", "string", ".status.reason"),
         new("Age", "date", ".metadata.creationTimestamp"),
     ];
-
-    public override ScalePaths? Scale => null;
 }

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -88,7 +87,7 @@ public static class ForeignObjects
             return false;
         if (desired.Label(MetadataKeys.Cluster) is not null)
             return claimants.Exists(claimant =>
-                ResourceKinds.Find(claimant.Kind) is IRecognizingKind kind && kind.Recognizes(claimant.Name, live)
+                ResourceKinds.Find(claimant.Kind)?.Recognizes(claimant.Name, live) == true
             );
 
         var labels = LabelsOf(desired).Where(name => IsOwnLabel(name) || name == ManagedBy).ToList();

@@ -26,8 +26,8 @@ public abstract class ResourceKind(ResourceType type, Type clrType)
     /// <summary>The columns of <c>kubectl get</c>. They end with <see cref="PrinterColumn.Common"/>.</summary>
     public abstract ImmutableArray<PrinterColumn> Columns { get; }
 
-    /// <summary>The paths of the scale subresource, or null if the kind has no scale subresource.</summary>
-    public abstract ScalePaths? Scale { get; }
+    /// <summary>The paths of the scale subresource. Default null, for a kind without one.</summary>
+    public virtual ScalePaths? Scale => null;
 
     public override string ToString() => Name;
 }

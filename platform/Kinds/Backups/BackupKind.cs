@@ -37,8 +37,6 @@ public sealed class BackupKind : BackupPodsKind<KafkaBackup>
             .Of<KafkaBackup>("clusterRef", KafkaCluster.KindName, backup => backup.Spec.ClusterRef)
             .OrKind(ExternalKafkaCluster.KindName);
 
-    public override ImmutableArray<ReferenceField> OtherReferences => [];
-
     public override DeletionPolicy Deletion { get; } =
         new(RiskClass.Availability, ProtectionRule.General, NeedsTeardown: false);
 

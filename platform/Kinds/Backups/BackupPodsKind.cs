@@ -15,15 +15,11 @@ namespace GitOpsKafka.Platform.Kinds.Backups;
 public abstract class BackupPodsKind<TResource>(string plural) : KindDefinition<TResource>(plural), IWorkloadKind
     where TResource : Resource
 {
-    public sealed override ScalePaths? Scale => null;
-
     public sealed override KindCategory Category => KindCategory.Workload;
 
     public sealed override ImmutableArray<ResourceType> GeneratedTypes => BackupRenderer.Types;
 
     public sealed override ImmutableArray<ResourceType> WatchedTypes => GeneratedTypes.Add(ResourceType.Pods);
-
-    public sealed override ImmutableArray<string> AllowedAnnotations => [];
 
     /// <summary>False, because pods cannot be rendered without a valid storage location.</summary>
     internal sealed override bool CanPlanInvalid => false;

@@ -33,7 +33,6 @@ public sealed class ClusterKind
         IProfiledKind,
         IRevertibleKind,
         IPreviewedKind,
-        IRecognizingKind,
         IMultiTenantKind,
         IPolicyOwnerKind
 {
@@ -57,8 +56,6 @@ public sealed class ClusterKind
     ];
 
     public override ReferenceField? Parent => null;
-
-    public override ImmutableArray<ReferenceField> OtherReferences => [];
 
     public override ScalePaths? Scale { get; } = new(".spec.brokers.replicas", ".status.replicas", ".status.selector");
 
@@ -244,7 +241,7 @@ public sealed class ClusterKind
             Spec = ((KafkaCluster)other).Spec,
         };
 
-    public bool Recognizes(string resourceName, KubeObject live) =>
+    internal override bool Recognizes(string resourceName, KubeObject live) =>
         SecretOwnership.HasOnlyGeneratedCa(resourceName, live);
 
     public ImmutableArray<Effect> PreviewUpdate(KubeObject live, KubeObject updated, ObservedState observed) =>

@@ -16,8 +16,6 @@ public sealed class ExternalRegistryKind : ExternalServiceKind<ExternalSchemaReg
 
     public override ImmutableArray<string> ShortNames { get; } = ["gkesr"];
 
-    public override ImmutableArray<string> AllowedAnnotations => [];
-
     public IReadOnlyList<Policy>? PoliciesOf(Resource owner) => ((ExternalSchemaRegistry)owner).Spec.Policies;
 
     public object PolicyInputsOf(Resource owner)

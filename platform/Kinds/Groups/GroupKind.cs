@@ -50,8 +50,6 @@ public sealed class GroupKind : ServerObjectKind<KafkaGroup>, ITenantKind, IProf
 
     public bool StaysReadyWhileHeld => true;
 
-    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
-
     public ClusterProfile? ProfileOf(Resource resource, IRelatedResources related) => null;
 
     public IReadOnlyList<RuleException>? ExceptionsOf(Resource resource) => ((KafkaGroup)resource).Spec.Exceptions;

@@ -29,10 +29,6 @@ public sealed class SourceKind : KindDefinition<GitSource>
 
     public override ReferenceField? Parent => null;
 
-    public override ImmutableArray<ReferenceField> OtherReferences => [];
-
-    public override ScalePaths? Scale => null;
-
     public override KindCategory Category => KindCategory.Source;
 
     public override DeletionPolicy Deletion { get; } = new(RiskClass.Safe, ProtectionRule.None, NeedsTeardown: false);
@@ -44,8 +40,6 @@ public sealed class SourceKind : KindDefinition<GitSource>
     public override ImmutableArray<string> AllowedAnnotations => [MetadataKeys.ReconcileRequestedAt];
 
     internal override IEnumerable<Rule> Rules => [.. SourceRules.All, .. HelmRules.All, .. CommitStatusRules.All];
-
-    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 
     /// <summary>Returns true, because the plan of a source uses no server.</summary>
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) => true;

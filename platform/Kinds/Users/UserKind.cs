@@ -81,8 +81,6 @@ public sealed class UserKind : ServerObjectKind<KafkaUser>, ILocallyPlannedKind,
         && FindUserWithChangedAcls(change) is not null
         && CredentialTypes.FindChange(live, desired) is not null;
 
-    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
-
     public object? SelectView(Resource resource, ObservedState observed)
     {
         var user = (KafkaUser)resource;

@@ -26,10 +26,6 @@ internal sealed class BannerKind() : KindDefinition<Banner>("banners")
     public override ReferenceField? Parent { get; } =
         ReferenceField.Of<Banner>("clusterRef", KafkaCluster.KindName, banner => banner.Spec.ClusterRef);
 
-    public override ImmutableArray<ReferenceField> OtherReferences => [];
-
-    public override ScalePaths? Scale => null;
-
     public override KindCategory Category => KindCategory.ServerObject;
 
     public override DeletionPolicy Deletion { get; } =
@@ -43,8 +39,6 @@ internal sealed class BannerKind() : KindDefinition<Banner>("banners")
 
     public override ImmutableArray<ResourceType> WatchedTypes => [];
 
-    public override ImmutableArray<string> AllowedAnnotations => [];
-
     public override ImmutableArray<OperationType> Operations { get; } = [BannerFlash.Instance];
 
     internal override IEnumerable<Rule> Rules =>
@@ -57,8 +51,6 @@ internal sealed class BannerKind() : KindDefinition<Banner>("banners")
                 CheckText
             ),
         ];
-
-    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ParentOf(live) is { } cluster && observed.ViewsOf<BoardView>().ContainsKey(cluster);

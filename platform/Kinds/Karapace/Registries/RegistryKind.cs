@@ -40,8 +40,6 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHel
 
     public override ImmutableArray<ResourceType> GeneratedTypes => ClusterRenderer.Types;
 
-    public override ImmutableArray<string> AllowedAnnotations => [];
-
     public override ImmutableArray<string> StatusRecords { get; } = [PendingSettings.Field];
 
     public bool StaysReadyWhileHeld => true;
@@ -55,8 +53,6 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHel
             .. KarapaceRules.All,
             .. KarapaceConfigRules.All,
         ];
-
-    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 
     /// <summary>Holds the start of a registry, which would create its topic. A running registry is not held.</summary>
     public Hold? FindHold(Resource resource, Holds holds)

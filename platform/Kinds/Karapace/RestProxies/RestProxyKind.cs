@@ -50,8 +50,6 @@ public sealed class RestProxyKind : StatelessKindDefinition<RestProxy>
             .. KarapaceConfigRules.All,
         ];
 
-    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
-
     private protected override Change? Plan(
         ResourceDifference difference,
         RestProxy resource,
