@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
@@ -13,7 +14,13 @@ public static class ResourceKinds
 
     public const string ApiVersion = $"{Group}/{Version}";
 
-    private static readonly KindRegistry Registry = new(BuiltInKinds.All);
+    private static readonly List<KindDefinition> Registered = [.. BuiltInKinds.All];
+
+    private static readonly Lazy<ImmutableArray<KindDefinition>> Kinds = new(() => [.. Registered]);
+
+    private static readonly Lazy<FrozenDictionary<string, int>> Ranks = new(() =>
+        All.Index().ToFrozenDictionary(entry => entry.Item.Name, entry => entry.Index)
+    );
 
     private static readonly Lazy<ObjectTypes> AllTypes = new(() =>
         new ObjectTypes(
@@ -25,7 +32,7 @@ public static class ResourceKinds
     /// <summary>
     /// All kinds in apply order, in which a kind precedes the kinds that reference it. Deletions use the reverse order.
     /// </summary>
-    public static ImmutableArray<KindDefinition> All => Registry.All;
+    public static ImmutableArray<KindDefinition> All => Kinds.Value;
 
     /// <summary>The <see cref="KindDefinition.GeneratedTypes"/> of all kinds, without duplicates.</summary>
     public static ImmutableArray<ResourceType> GeneratedTypes => AllTypes.Value.Generated;
@@ -33,15 +40,20 @@ public static class ResourceKinds
     /// <summary>The <see cref="KindDefinition.WatchedTypes"/> of all kinds, without duplicates.</summary>
     public static ImmutableArray<ResourceType> WatchedTypes => AllTypes.Value.Watched;
 
-    /// <inheritdoc cref="KindRegistry.Add"/>
-    public static void Register(KindDefinition kind) => Registry.Add(kind);
+    /// <summary>
+    /// Adds a kind at the end of the apply order. Call it at startup and on one thread: rules, schemas and watches are
+    /// derived from <see cref="All"/> once, so they would not include a kind that is added later.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">The kinds have already been read.</exception>
+    public static void Register(KindDefinition kind)
+    {
+        if (Kinds.IsValueCreated)
+            throw new InvalidOperationException($"Kind {kind.Name} must be registered before the kinds are used.");
+        Registered.Add(kind);
+    }
 
     /// <summary>Returns the kind with the given name, or null if the kind is unknown.</summary>
-    public static KindDefinition? Find(string kind)
-    {
-        var index = Registry.IndexOf(kind);
-        return index < 0 ? null : All[index];
-    }
+    public static KindDefinition? Find(string kind) => Ranks.Value.TryGetValue(kind, out var rank) ? All[rank] : null;
 
     /// <summary>Returns the kind with the given name.</summary>
     /// <exception cref="ArgumentException">The kind is unknown.</exception>
@@ -62,11 +74,7 @@ public static class ResourceKinds
     public static ResourceKey? ParentOf(KubeObject live) => Find(live.Key.Type.Kind)?.ParentOf(live);
 
     /// <summary>Returns the position of a kind in apply order. Unknown kinds come last.</summary>
-    public static int Rank(string kind)
-    {
-        var index = Registry.IndexOf(kind);
-        return index < 0 ? All.Length : index;
-    }
+    public static int Rank(string kind) => Ranks.Value.GetValueOrDefault(kind, All.Length);
 
     private sealed record ObjectTypes(ImmutableArray<ResourceType> Generated, ImmutableArray<ResourceType> Watched);
 
