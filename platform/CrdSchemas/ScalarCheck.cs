@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -6,44 +5,32 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.CrdSchemas;
 
 /// <summary>
-/// Checks one value that is not an object, map or list. Violations have the root path, and <see cref="SchemaCheck"/>
-/// replaces it with the path of the value.
+/// Checks one value whose content <see cref="SchemaCheck"/> does not visit: a scalar, or a value of the wrong type.
+/// Violations have the root path, and the caller replaces it with the path of the value.
 /// </summary>
 internal static class ScalarCheck
 {
     /// <summary>Returns the first violation, or null if the value is valid.</summary>
     public static Violation? Check(SchemaNode schema, JsonElement json) =>
-        schema switch
+        (schema, json.ValueKind) switch
         {
-            SchemaNode.Text text => json.ValueKind == JsonValueKind.String
-                ? TextCheck.Check(text, json)
-                : WrongType(schema, json),
-            SchemaNode.Integer integer => json.ValueKind == JsonValueKind.Number
-                ? CheckInteger(integer, json)
-                : WrongType(schema, json),
-            SchemaNode.Number number => json.ValueKind == JsonValueKind.Number
-                ? CheckNumber(number, json)
-                : WrongType(schema, json),
-            SchemaNode.Boolean => json.ValueKind is JsonValueKind.True or JsonValueKind.False
-                ? null
-                : WrongType(schema, json),
-            SchemaNode.Quantity amount => json.ValueKind == JsonValueKind.String || IsInteger(json)
-                ? CheckQuantity(amount, json)
-                : WrongType(schema, json),
-            SchemaNode.Setting => json.ValueKind
-                is JsonValueKind.String
-                    or JsonValueKind.Number
-                    or JsonValueKind.True
-                    or JsonValueKind.False
-                ? null
-                : WrongType(schema, json),
-            SchemaNode.Time => json.ValueKind == JsonValueKind.String && json.TryGetDateTimeOffset(out _)
-                ? null
-                : WrongType(schema, json),
-            _ => throw new UnreachableException(),
+            (SchemaNode.Text text, JsonValueKind.String) => TextCheck.Check(text, json),
+            (SchemaNode.Integer integer, JsonValueKind.Number) => CheckInteger(integer, json),
+            (SchemaNode.Number number, JsonValueKind.Number) => CheckNumber(number, json),
+            (SchemaNode.Quantity amount, JsonValueKind.String) => CheckQuantity(amount, json),
+
+            // The API server accepts a quantity only as a string or an integer (x-kubernetes-int-or-string).
+            (SchemaNode.Quantity amount, JsonValueKind.Number) when json.TryGetInt64(out _) => CheckQuantity(
+                amount,
+                json
+            ),
+            (SchemaNode.Boolean or SchemaNode.Setting, JsonValueKind.True or JsonValueKind.False) => null,
+            (SchemaNode.Setting, JsonValueKind.String or JsonValueKind.Number) => null,
+            (SchemaNode.Time, JsonValueKind.String) when json.TryGetDateTimeOffset(out _) => null,
+            _ => WrongType(schema, json),
         };
 
-    public static Violation WrongType(SchemaNode schema, JsonElement json) =>
+    private static Violation WrongType(SchemaNode schema, JsonElement json) =>
         CreateViolation(
             SchemaRules.WrongType,
             MayBeSecret(schema, json) ? Print.Redacted : SchemaMessages.Found(json),
@@ -95,12 +82,6 @@ internal static class ScalarCheck
             : WrongType(schema, json);
 
     private static Bounds Within32Bits(Bounds range) => new(range.Min ?? int.MinValue, range.Max ?? int.MaxValue);
-
-    /// <summary>
-    /// The API server accepts a quantity only as a string or an integer (<c>x-kubernetes-int-or-string</c>).
-    /// </summary>
-    private static bool IsInteger(JsonElement json) =>
-        json.ValueKind == JsonValueKind.Number && json.TryGetInt64(out _);
 
     private static Violation? CheckNumber(SchemaNode.Number schema, JsonElement json) =>
         json.TryGetDecimal(out var value) ? CheckRange(schema.Range, value, json) : WrongType(schema, json);

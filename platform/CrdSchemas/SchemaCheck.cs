@@ -56,9 +56,6 @@ public sealed class SchemaCheck
             case SchemaNode.List list when json.ValueKind == JsonValueKind.Array:
                 VisitList(list, json);
                 break;
-            case SchemaNode.Object or SchemaNode.Map or SchemaNode.List or SchemaNode.FreeForm:
-                Add(ScalarCheck.WrongType(schema, json));
-                break;
             default:
                 if (ScalarCheck.Check(schema, json) is { } violation)
                     Add(IsNumberInEnvironment(json) ? Redacted(violation) : violation);
