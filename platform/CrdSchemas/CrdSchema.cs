@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 
@@ -61,7 +60,7 @@ internal static class CrdSchema
             json["description"] = description;
         if (defaultValue is not null)
             json["default"] = defaultValue;
-        foreach (var (name, value) in Keywords(node))
+        foreach (var (name, value) in Keywords(node, nested => ToOpenApi(nested, "", null)))
         {
             if (value is not null)
                 json[name] = value;
@@ -70,7 +69,9 @@ internal static class CrdSchema
         return json;
     }
 
-    private static (string Name, JsonNode? Value)[] Keywords(SchemaNode node) =>
+    /// <summary>Returns the keywords of a node. A keyword with a null value does not apply.</summary>
+    /// <param name="schemaOf">Returns the schema of the values of a map or the items of a list.</param>
+    public static (string Name, JsonNode? Value)[] Keywords(SchemaNode node, Func<SchemaNode, JsonObject> schemaOf) =>
         node switch
         {
             SchemaNode.Object fields =>
@@ -82,14 +83,14 @@ internal static class CrdSchema
             SchemaNode.Map map =>
             [
                 ("type", "object"),
-                ("additionalProperties", ToOpenApi(map.Values, "", null)),
+                ("additionalProperties", schemaOf(map.Values)),
                 ("minProperties", ToInteger(map.Count.Min)),
                 ("maxProperties", ToInteger(map.Count.Max)),
             ],
             SchemaNode.List list =>
             [
                 ("type", "array"),
-                ("items", ToOpenApi(list.Items, "", null)),
+                ("items", schemaOf(list.Items)),
                 ("minItems", ToInteger(list.Count.Min)),
                 ("maxItems", ToInteger(list.Count.Max)),
                 ("x-kubernetes-list-type", list.Key is null ? "atomic" : "map"),
@@ -98,7 +99,7 @@ internal static class CrdSchema
             SchemaNode.Text text =>
             [
                 ("type", "string"),
-                ("enum", ToJsonArray(text.Allowed)),
+                ("enum", ArrayOf(text.Allowed)),
                 ("minLength", ToInteger(text.Length.Min)),
                 ("maxLength", ToInteger(text.Length.Max)),
                 ("pattern", text.Pattern?.Expression),
@@ -157,15 +158,16 @@ internal static class CrdSchema
         property.Default is { } value ? JsonNode.Parse(value.GetRawText()) : null;
 
     private static JsonArray? RequiredOf(SchemaNode.Object schema) =>
-        ToJsonArray([
-            .. schema
-                .Properties.Where(property => property.IsRequired)
-                .Select(property => property.Name)
-                .Order(StringComparer.Ordinal),
-        ]);
+        ArrayOf(
+            schema.Properties.Where(field => field.IsRequired).Select(field => field.Name).Order(StringComparer.Ordinal)
+        );
 
-    private static JsonArray? ToJsonArray(ImmutableArray<string> names) =>
-        names.IsEmpty ? null : new JsonArray([.. names.Select(name => (JsonNode)name)]);
+    /// <summary>Returns null if there are no values, so that the keyword is omitted.</summary>
+    public static JsonArray? ArrayOf(IEnumerable<string> values)
+    {
+        var array = new JsonArray([.. values.Select(value => (JsonNode)value)]);
+        return array.Count > 0 ? array : null;
+    }
 
     private static JsonNode? ToInteger(decimal? bound) => bound is { } value ? (long)value : null;
 }

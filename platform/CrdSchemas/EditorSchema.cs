@@ -1,8 +1,8 @@
-using System.Diagnostics;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Resources;
+using static GitOpsKafka.Platform.CrdSchemas.CrdSchema;
 
 namespace GitOpsKafka.Platform.CrdSchemas;
 
@@ -106,67 +106,32 @@ public static class EditorSchema
                 ("required", ArrayOf(fields.Properties.Where(field => field.IsRequired).Select(field => field.Name))),
                 ("properties", Properties(fields)),
             ],
-            // Key patterns are omitted, because they use flags that JavaScript's regular expressions do not support.
-            SchemaNode.Map map =>
-            [
-                ("type", "object"),
-                ("minProperties", map.Count.Min),
-                ("maxProperties", map.Count.Max),
-                ("additionalProperties", SchemaOf(map.Values)),
-            ],
-            SchemaNode.List list =>
-            [
-                ("type", "array"),
-                ("minItems", list.Count.Min),
-                ("maxItems", list.Count.Max),
-                ("items", SchemaOf(list.Items)),
-            ],
-            SchemaNode.Text text =>
-            [
-                ("type", "string"),
-                ("enum", ArrayOf(text.Allowed)),
-                ("minLength", text.Length.Min),
-                ("maxLength", text.Length.Max),
-                ("pattern", text.Pattern?.Expression),
-                // yaml-language-server shows this text instead of the pattern.
-                ("patternErrorMessage", text.Pattern?.Hint),
-            ],
-            SchemaNode.Integer integer =>
-            [
-                ("type", "integer"),
-                ("minimum", integer.Range.Min),
-                ("maximum", integer.Range.Max),
-            ],
-            SchemaNode.Number number =>
-            [
-                ("type", "number"),
-                ("minimum", number.Range.Min),
-                ("maximum", number.Range.Max),
-            ],
-            SchemaNode.Boolean => [("type", "boolean")],
+            // yaml-language-server shows the hint instead of the pattern.
+            SchemaNode.Text text => [.. StandardKeywords(text), ("patternErrorMessage", text.Pattern?.Hint)],
             SchemaNode.Quantity quantity =>
             [
                 ("type", ArrayOf(["string", "integer"])),
                 ("maxLength", quantity.MaxLength),
-                ("pattern", CrdSchema.QuantityPattern),
+                ("pattern", QuantityPattern),
                 ("patternErrorMessage", $"must be {SchemaMessages.Expected(quantity)}"),
             ],
             SchemaNode.Setting => [("type", ArrayOf(["string", "number", "boolean"]))],
-            SchemaNode.FreeForm => [("type", "object")],
-            SchemaNode.Time => [("type", "string"), ("format", "date-time")],
             SchemaNode.Any => [],
             // The parser ignores the fields that the server sets, so they are allowed but not offered as completions.
             SchemaNode.Forbidden => [("doNotSuggest", true)],
-            _ => throw new UnreachableException(),
+            _ => StandardKeywords(node),
         };
+
+    /// <summary>
+    /// Returns the keywords of the CRD without the extensions of Kubernetes and OpenAPI. They include no pattern for
+    /// the keys of a map, whose flags JavaScript's regular expressions do not support.
+    /// </summary>
+    private static (string Name, JsonNode? Value)[] StandardKeywords(SchemaNode node) =>
+        Array.FindAll(CrdSchema.Keywords(node, SchemaOf), keyword =>
+            !keyword.Name.StartsWith("x-", StringComparison.Ordinal)
+            && !(keyword.Name == "format" && node is SchemaNode.Integer)
+        );
 
     private static JsonObject Properties(SchemaNode.Object fields) =>
         new(fields.Properties.Select(field => KeyValuePair.Create(field.Name, (JsonNode?)SchemaOf(field))));
-
-    /// <summary>Returns null if there are no values, so that the keyword is omitted.</summary>
-    private static JsonArray? ArrayOf(IEnumerable<string> values)
-    {
-        var array = new JsonArray([.. values.Select(value => (JsonNode)value)]);
-        return array.Count > 0 ? array : null;
-    }
 }
