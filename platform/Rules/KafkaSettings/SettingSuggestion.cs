@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.CrdSchemas;
+
 namespace GitOpsKafka.Platform.Rules.KafkaSettings;
 
 /// <summary>Suggests the known setting whose name is closest to a mistyped name.</summary>
@@ -20,7 +22,7 @@ internal static class SettingSuggestion
         return SettingTable
             .NamesOf(scope, version)
             .Where(known => Math.Abs(known.Length - name.Length) <= limit)
-            .Select(known => (Name: known, Distance: Distance(name, known, limit)))
+            .Select(known => (Name: known, Distance: WordSuggestion.Distance(name, known)))
             .Where(candidate => candidate.Distance <= limit)
             .OrderBy(candidate => candidate.Distance)
             .ThenBy(candidate => candidate.Name, StringComparer.Ordinal)
@@ -43,33 +45,5 @@ internal static class SettingSuggestion
         return SettingTable
             .NamesOf(SettingScope.Topic, version)
             .FirstOrDefault(known => SettingTable.Find(SettingScope.Topic, version, known)?.BrokerName == brokerName);
-    }
-
-    /// <summary>
-    /// Computes the Levenshtein distance with a single row. It stops when a whole row exceeds the limit, because the
-    /// distance can only increase from there.
-    /// </summary>
-    private static int Distance(string left, string right, int limit)
-    {
-        Span<int> row = stackalloc int[right.Length + 1];
-        for (var j = 0; j <= right.Length; j++)
-            row[j] = j;
-        for (var i = 1; i <= left.Length; i++)
-        {
-            var diagonal = row[0];
-            var rowMinimum = row[0] = i;
-            for (var j = 1; j <= right.Length; j++)
-            {
-                var above = row[j];
-                row[j] = Math.Min(Math.Min(above, row[j - 1]) + 1, diagonal + (left[i - 1] == right[j - 1] ? 0 : 1));
-                diagonal = above;
-                rowMinimum = Math.Min(rowMinimum, row[j]);
-            }
-
-            if (rowMinimum > limit)
-                return rowMinimum;
-        }
-
-        return row[right.Length];
     }
 }
