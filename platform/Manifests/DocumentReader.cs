@@ -32,7 +32,6 @@ internal sealed class DocumentReader(
     };
 
     private readonly ArrayBufferWriter<byte> _buffer = new(4096);
-    private readonly HashSet<string> _keys = new(StringComparer.Ordinal);
     private readonly ManifestNormalizer _normalizer = new(errors, warnings);
 
     public ManifestDocument Read(ManifestNode.Map source)
@@ -67,7 +66,7 @@ internal sealed class DocumentReader(
         var document = new ManifestDocument(line, NameOf(root))
         {
             Problems = problems,
-            Positions = new FieldPositions(root, _keys),
+            Positions = new FieldPositions(root),
         };
         foreach (var problem in problems)
             errors.Add(document.PositionOf(problem.Path), problem.RuleId, problem.Body, problem.Path);

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Manifests;
@@ -11,11 +12,10 @@ internal sealed class FieldPositions
     /// <summary>The values in document order; each is followed by its descendants.</summary>
     private readonly Slot[] _slots;
 
-    /// <param name="keys">The keys seen in the file so far, so that its documents share the strings.</param>
-    public FieldPositions(ManifestNode root, HashSet<string> keys)
+    public FieldPositions(ManifestNode root)
     {
         _slots = new Slot[root.NodeCount];
-        Fill(0, null, root.Position, root, keys);
+        Fill(0, null, root.Position, root);
     }
 
     /// <summary>Returns the position of the field's key, or of its nearest ancestor if it does not exist.</summary>
@@ -46,30 +46,22 @@ internal sealed class FieldPositions
     }
 
     /// <returns>The index after the last descendant.</returns>
-    private int Fill(int index, string? key, TextPosition position, ManifestNode node, HashSet<string> keys)
+    private int Fill(int index, string? key, TextPosition position, ManifestNode node)
     {
         var end = index + 1;
         if (node is ManifestNode.Map map)
         {
             foreach (var entry in map.Entries)
-                end = Fill(end, Intern(entry.Key, keys), entry.Position, entry.Value, keys);
+                end = Fill(end, SharedText.Of(entry.Key), entry.Position, entry.Value);
         }
         else if (node is ManifestNode.Sequence list)
         {
             foreach (var item in list.Items)
-                end = Fill(end, null, item.Position, item, keys);
+                end = Fill(end, null, item.Position, item);
         }
 
         _slots[index] = new Slot(key, position, end);
         return end;
-    }
-
-    private static string Intern(string key, HashSet<string> keys)
-    {
-        if (keys.TryGetValue(key, out var existing))
-            return existing;
-        keys.Add(key);
-        return key;
     }
 
     /// <param name="Key">Null for the root and for the items of a list.</param>
