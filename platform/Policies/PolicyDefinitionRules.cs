@@ -23,9 +23,8 @@ internal static class PolicyDefinitionRules
     private static IEnumerable<Finding> Check(Resource owner)
     {
         var names = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var (index, policy) in AppliedPolicy.PoliciesOf(owner).Index().Where(entry => entry.Item is not null))
+        foreach (var (path, policy) in FieldPath.Spec.Field("policies").Items(AppliedPolicy.PoliciesOf(owner)))
         {
-            var path = FieldPath.Spec.Field("policies").Index(index);
             if (!names.Add(policy.Name ?? ""))
                 yield return Finding.Duplicate(path.Field("name"), Print.Value(policy.Name ?? ""));
             if (policy.Message is { } message && Settings.HasControlCharacter(message))

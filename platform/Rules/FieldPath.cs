@@ -36,6 +36,13 @@ public sealed class FieldPath : IEquatable<FieldPath>
     /// <summary>Returns the path of an entry in a map with arbitrary keys.</summary>
     public FieldPath Key(string key) => Append(new FieldStep.Key(key));
 
+    /// <summary>
+    /// Returns the items of the list at this path, each with its own path. It skips a null list and null items, which
+    /// JSON can contain, because rules may run before the structure is validated.
+    /// </summary>
+    public IEnumerable<(FieldPath Path, T Item)> Items<T>(IReadOnlyList<T>? list) =>
+        (list ?? []).Index().Where(entry => entry.Item is not null).Select(entry => (Index(entry.Index), entry.Item));
+
     /// <summary>Returns whether this path is the other path or one of its descendants.</summary>
     public bool IsWithin(FieldPath other) => Equals(other) || _parent?.IsWithin(other) == true;
 

@@ -49,11 +49,7 @@ internal sealed record Finding(
         FieldPath path,
         IReadOnlyList<T>? items,
         Func<FieldPath, T, IEnumerable<Finding>> check
-    ) =>
-        (items ?? [])
-            .Index()
-            .Where(entry => entry.Item is not null)
-            .SelectMany(entry => check(path.Index(entry.Index), entry.Item));
+    ) => path.Items(items).SelectMany(entry => check(entry.Path, entry.Item));
 
     /// <summary>
     /// Records a value that the message must not print, so that a change of the value counts as a new violation.

@@ -100,10 +100,10 @@ internal static class SeverityPolicy
     }
 
     /// <summary>Returns the exceptions with their indexes in <c>spec.exceptions</c>.</summary>
-    public static IEnumerable<(int Index, RuleException Exception)> ExceptionsOf(Resource resource)
+    public static IEnumerable<(FieldPath Path, RuleException Exception)> ExceptionsOf(Resource resource)
     {
         var exceptions = (ResourceKinds.Of(resource) as IProfiledKind)?.ExceptionsOf(resource);
-        return (exceptions ?? []).Index().Where(entry => entry.Item is not null);
+        return FieldPath.Spec.Field("exceptions").Items(exceptions);
     }
 
     /// <param name="time">The current time. If it is null, the exception counts as not expired.</param>

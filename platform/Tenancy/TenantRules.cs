@@ -71,9 +71,7 @@ internal static class TenantRules
 
     /// <summary>Returns the entries of <c>spec.tenants</c> with their paths.</summary>
     public static IEnumerable<(FieldPath Path, Tenant Tenant)> TenantsOf(Resource cluster) =>
-        from entry in (((IMultiTenantKind)ResourceKinds.Of(cluster)).TenantsOf(cluster) ?? []).Index()
-        where entry.Item is not null
-        select (FieldPath.Spec.Field("tenants").Index(entry.Index), entry.Item);
+        FieldPath.Spec.Field("tenants").Items(((IMultiTenantKind)ResourceKinds.Of(cluster)).TenantsOf(cluster));
 
     /// <summary>Returns whether the grant of any tenant covers a user name.</summary>
     public static bool HasUserPrefix(Resource cluster, string userName) =>
@@ -192,9 +190,7 @@ internal static class TenantRules
     ) => tenants.SelectMany(tenant => ItemsOf(tenant.Path, field, read(tenant.Tenant)));
 
     private static IEnumerable<ListItem> ItemsOf(FieldPath tenant, string field, IReadOnlyList<string>? values) =>
-        from entry in (values ?? []).Index()
-        where entry.Item is not null
-        select new ListItem(tenant, tenant.Field(field).Index(entry.Index), entry.Item);
+        tenant.Field(field).Items(values).Select(entry => new ListItem(tenant, entry.Path, entry.Item));
 
     private sealed record PrefixField(string Name, Func<Tenant, IReadOnlyList<string>?> Read);
 

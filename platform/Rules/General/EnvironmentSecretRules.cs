@@ -45,14 +45,16 @@ internal static class EnvironmentSecretRules
 
     private static IEnumerable<Variable> Variables(FieldPath path, PodTemplate template)
     {
-        foreach (var (index, variable) in (template.ExtraEnv ?? []).Index())
-            yield return new Variable(path.Field("extraEnv").Index(index), variable?.Name, variable?.Value);
-        foreach (var (index, sidecar) in (template.Sidecars ?? []).Index())
+        foreach (var (variablePath, variable) in path.Field("extraEnv").Items(template.ExtraEnv))
+            yield return new Variable(variablePath, variable.Name, variable.Value);
+        foreach (var (sidecarPath, sidecar) in path.Field("sidecars").Items(template.Sidecars))
         {
-            var variables = sidecar?.Json.At("env");
-            var listPath = path.Field("sidecars").Index(index).Field("env");
-            foreach (var (position, variable) in variables.Items().Index())
-                yield return new Variable(listPath.Index(position), variable.Text("name"), variable.Text("value"));
+            foreach (var (index, variable) in sidecar.Json.At("env").Items().Index())
+                yield return new Variable(
+                    sidecarPath.Field("env").Index(index),
+                    variable.Text("name"),
+                    variable.Text("value")
+                );
         }
     }
 

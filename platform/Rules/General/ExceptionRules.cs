@@ -20,11 +20,7 @@ internal static class ExceptionRules
         where T : Resource => Rule.State<T>("GEN-11", Severity.Deny, Title, Why, Check);
 
     private static IEnumerable<Finding> Check(Resource resource, RuleInput input) =>
-        SeverityPolicy
-            .ExceptionsOf(resource)
-            .Select(entry =>
-                Check(entry.Exception, FieldPath.Spec.Field("exceptions").Index(entry.Index), resource, input)
-            );
+        SeverityPolicy.ExceptionsOf(resource).Select(entry => Check(entry.Exception, entry.Path, resource, input));
 
     private static Finding Check(RuleException exception, FieldPath path, Resource resource, RuleInput input) =>
         !SeverityPolicy.WaivableRules.Contains(exception.Rule)

@@ -115,15 +115,15 @@ internal static class PodTemplateRules
     )
     {
         var seen = new HashSet<(string, string?)>();
-        foreach (var (index, constraint) in constraints.Index().Where(entry => entry.Item is not null))
+        foreach (var (itemPath, constraint) in path.Items(constraints))
         {
             foreach (var field in RequiredSpreadFields.Where(field => Field(constraint, field) is null))
-                yield return Finding.Required(path.Index(index).Field(field));
+                yield return Finding.Required(itemPath.Field(field));
             if (
                 constraint.GetString("topologyKey") is { } key
                 && !seen.Add((key, constraint.GetString("whenUnsatisfiable")))
             )
-                yield return Finding.Duplicate(path.Index(index).Field("topologyKey"), Print.Value(key));
+                yield return Finding.Duplicate(itemPath.Field("topologyKey"), Print.Value(key));
         }
     }
 

@@ -100,6 +100,9 @@ internal static class AuthorizationRules
 
     private static FieldPath Path => FieldPath.Spec.Field("authorization");
 
+    public static IEnumerable<(FieldPath Path, string Item)> SuperUsersOf(KafkaCluster cluster) =>
+        Path.Field("superUsers").Items(cluster.Spec.Authorization?.SuperUsers);
+
     private static IReadOnlyList<Listener> Listeners(KafkaCluster cluster) =>
         cluster.Spec.Listeners is { Count: > 0 } listeners ? listeners : [Listener.Plain];
 
@@ -146,19 +149,14 @@ internal static class AuthorizationRules
     }
 
     private static IEnumerable<Finding> CheckCommonNames(KafkaCluster cluster, RuleInput input) =>
-        from entry in (cluster.Spec.Authorization?.SuperUsers ?? []).Index()
-        where entry.Item?.StartsWith("CN=", StringComparison.OrdinalIgnoreCase) == true
+        from entry in SuperUsersOf(cluster)
+        where entry.Item.StartsWith("CN=", StringComparison.OrdinalIgnoreCase)
         let problem = PrincipalNames.FindProblem(entry.Item)
         where problem is not null
-        select Finding.Invalid(Path.Field("superUsers").Index(entry.Index), Print.Value(entry.Item), problem);
+        select Finding.Invalid(entry.Path, Print.Value(entry.Item), problem);
 
     private static IEnumerable<Finding> CheckSuperUserNames(KafkaCluster cluster, RuleInput input) =>
-        (cluster.Spec.Authorization?.SuperUsers ?? [])
-            .Index()
-            .Where(entry =>
-                entry.Item is { } name && (name.StartsWith("User:", StringComparison.Ordinal) || name.Contains(';'))
-            )
-            .Select(entry =>
-                Finding.Invalid(Path.Field("superUsers").Index(entry.Index), Print.Value(entry.Item), MustBeName)
-            );
+        from entry in SuperUsersOf(cluster)
+        where entry.Item.StartsWith("User:", StringComparison.Ordinal) || entry.Item.Contains(';')
+        select Finding.Invalid(entry.Path, Print.Value(entry.Item), MustBeName);
 }

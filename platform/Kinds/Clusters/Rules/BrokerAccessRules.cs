@@ -25,14 +25,14 @@ internal static class BrokerAccessRules
         if (external.Brokers is not { Count: > 0 } brokers)
             yield break;
         var path = entry.Path.Field("external").Field("brokers");
-        foreach (var (index, broker) in brokers.Index().Where(item => item.Item is not null))
+        foreach (var (brokerPath, broker) in path.Items(brokers))
         {
             if (broker.NodePort is not null && listener.Type != ListenerType.NodePort)
-                yield return Finding.Forbidden(path.Index(index).Field("nodePort"), "only for type nodeport");
+                yield return Finding.Forbidden(brokerPath.Field("nodePort"), "only for type nodeport");
             if (broker.LoadBalancerIP is not null && listener.Type != ListenerType.LoadBalancer)
-                yield return Finding.Forbidden(path.Index(index).Field("loadBalancerIP"), "only for type loadbalancer");
+                yield return Finding.Forbidden(brokerPath.Field("loadBalancerIP"), "only for type loadbalancer");
             else if (broker.LoadBalancerIP is { } own && !IPAddress.TryParse(own, out _))
-                yield return InvalidAddress(path.Index(index), own);
+                yield return InvalidAddress(brokerPath, own);
         }
 
         var shared = cluster

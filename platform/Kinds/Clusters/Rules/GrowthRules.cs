@@ -18,15 +18,11 @@ internal static class GrowthRules
 
     private static IEnumerable<Finding> CheckGrowth(KafkaCluster cluster, RuleInput input)
     {
-        foreach (
-            var nodes in NodeGroup.Of(cluster, role =>
-                role.Storage?.Volumes?.Any(volume => volume?.Growth is not null) == true
-            )
-        )
+        foreach (var nodes in NodeGroup.Of(cluster))
         {
-            foreach (var entry in nodes.Volumes.Where(entry => entry.Volume.Growth is not null))
+            foreach (var (volumePath, volume) in nodes.Volumes.Where(entry => entry.Volume.Growth is not null))
             {
-                var (volume, path) = (entry.Volume, nodes.VolumesPath.Index(entry.Index).Field("growth"));
+                var path = volumePath.Field("growth");
                 if (nodes.Role is ZooKeeperNodes)
                     yield return Finding.Forbidden(
                         path,

@@ -132,7 +132,12 @@ internal static class ListenerRules
 
     /// <summary>Returns the non-null listeners with their indexes.</summary>
     public static ListenerEntry[] ListenersOf(KafkaCluster cluster) =>
-        NonNullItems.Map(cluster.Spec.Listeners, static (index, listener) => new ListenerEntry(index, listener));
+        [
+            .. FieldPath
+                .Spec.Field("listeners")
+                .Items(cluster.Spec.Listeners)
+                .Select(entry => new ListenerEntry(entry.Path, entry.Item)),
+        ];
 
     /// <summary>Returns the listeners that match the predicate.</summary>
     public static ListenerEntry[] ListenersOf(KafkaCluster cluster, Func<Listener, bool> predicate) =>

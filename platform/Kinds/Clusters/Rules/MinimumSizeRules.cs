@@ -50,18 +50,15 @@ internal static class MinimumSizeRules
         {
             if (group is { Role.Storage: not null, Volumes: [] })
                 yield return Finding.Required(group.VolumesPath, "at least one volume, or ephemeral: true");
-            foreach (var (index, volume) in group.Volumes)
+            foreach (var (path, volume) in group.Volumes)
             {
                 if (volume.Size == Quantity.Zero)
-                    yield return Finding.Required(SizePath(group, index));
+                    yield return Finding.Required(path.Field("size"));
                 else if (volume.Size < MinVolume)
-                    yield return Finding.Invalid(SizePath(group, index), Print.Value($"{volume.Size}"), VolumeDetail);
+                    yield return Finding.Invalid(path.Field("size"), Print.Value($"{volume.Size}"), VolumeDetail);
             }
         }
     }
-
-    private static FieldPath SizePath(NodeGroup group, int volumeIndex) =>
-        group.VolumesPath.Index(volumeIndex).Field("size");
 
     private static IEnumerable<Finding> CheckThrottle(string field, Quantity throttle) =>
         throttle == Quantity.Zero || throttle >= MinThrottle

@@ -24,10 +24,7 @@ internal static class NetworkPolicyPeerRules
 
     /// <summary>Checks a list of peers that has the given path.</summary>
     public static IEnumerable<Finding> CheckAll(IReadOnlyList<NetworkPolicyPeer>? peers, FieldPath path) =>
-        from peer in (peers ?? []).Index()
-        where peer.Item is not null
-        from finding in Check(peer.Item, path.Index(peer.Index))
-        select finding;
+        Finding.InEach(path, peers, (peerPath, peer) => Check(peer, peerPath));
 
     private static IEnumerable<Finding> Check(NetworkPolicyPeer peer, FieldPath path)
     {

@@ -28,9 +28,8 @@ internal sealed record NodeGroup(string Noun, NodeRole Role, FieldPath Path)
 
     public FieldPath VolumesPath => StoragePath.Field("volumes");
 
-    /// <summary>The volumes with their indexes. Empty with ephemeral storage.</summary>
-    public (int Index, Volume Volume)[] Volumes =>
-        NonNullItems.Map(Role.Storage?.Volumes, static (index, volume) => (index, volume));
+    /// <summary>The volumes with their paths. Empty with ephemeral storage.</summary>
+    public (FieldPath Path, Volume Volume)[] Volumes => [.. VolumesPath.Items(Role.Storage?.Volumes)];
 
     /// <summary>Returns the name of the group's StatefulSet, such as <c>orders-brokers</c>.</summary>
     public string StatefulSetName(KafkaCluster cluster) =>
@@ -40,13 +39,7 @@ internal sealed record NodeGroup(string Noun, NodeRole Role, FieldPath Path)
 
     /// <summary>Returns the groups of the cluster, with the brokers first and the voters last.</summary>
     public static NodeGroup[] Of(KafkaCluster cluster) =>
-        (Controllers(cluster), Ensemble(cluster)) switch
-        {
-            (null, null) => BrokerPools(cluster),
-            ({ } controllers, null) => [.. BrokerPools(cluster), controllers],
-            (null, { } ensemble) => [.. BrokerPools(cluster), ensemble],
-            ({ } controllers, { } ensemble) => [.. BrokerPools(cluster), controllers, ensemble],
-        };
+        [.. BrokerPools(cluster), .. new[] { Controllers(cluster), Ensemble(cluster) }.OfType<NodeGroup>()];
 
     /// <summary>Returns the groups that match the predicate.</summary>
     public static NodeGroup[] Of(KafkaCluster cluster, Func<NodeRole, bool> predicate) =>
@@ -56,9 +49,7 @@ internal sealed record NodeGroup(string Noun, NodeRole Role, FieldPath Path)
     public static NodeGroup[] BrokerPools(KafkaCluster cluster) =>
         [
             Brokers(cluster),
-            .. NonNullItems.Map(cluster.Spec.BrokerPools, static (index, pool) =>
-                new NodeGroup("broker", pool, PoolsPath.Index(index))
-            ),
+            .. PoolsPath.Items(cluster.Spec.BrokerPools).Select(pool => new NodeGroup("broker", pool.Item, pool.Path)),
         ];
 
     public static NodeGroup Brokers(KafkaCluster cluster) => new("broker", cluster.Spec.Brokers, BrokersPath);

@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 
@@ -16,31 +17,24 @@ internal static class NodeTemplateRules
             "Pod templates do not override what GitOpsKafka manages",
             "A node with an overridden identity, "
                 + "configuration or directory can lose its data or its connection to the other nodes.",
-            (cluster, _) => Templates(cluster).SelectMany(template => CheckOverrides(template.Path, template.Template))
+            (cluster, _) => PodGroup.CheckTemplates(cluster, CheckOverrides)
         ),
         Rule.State<KafkaCluster>(
             "KC-105",
             Severity.Deny,
             "Sidecars, volumes and mounts in pod templates are complete and unique",
             "The API server would reject the StatefulSet.",
-            (cluster, _) => Templates(cluster).SelectMany(template => CheckItems(template.Path, template.Template))
+            (cluster, _) => PodGroup.CheckTemplates(cluster, CheckItems)
         ),
     ];
-
-    private static IEnumerable<(FieldPath Path, PodTemplate Template)> Templates(KafkaCluster cluster) =>
-        from nodes in NodeGroup.Of(cluster, role => role?.Template is not null)
-        select (nodes.Path.Field("template"), nodes.Role.Template!);
 
     private static IEnumerable<Finding> CheckOverrides(FieldPath path, PodTemplate template) =>
         [
             .. CheckReserved(path.Field("labels"), template.Labels, ReservedPodNames.IsLabel),
             .. CheckReserved(path.Field("annotations"), template.Annotations, ReservedPodNames.IsAnnotation),
-            .. from entry in IndexNonNull(template.ExtraEnv)
+            .. from entry in path.Field("extraEnv").Items(template.ExtraEnv)
             where entry.Item.Name is { } name && ReservedPodNames.IsVariable(name)
-            select Finding.Forbidden(
-                path.Field("extraEnv").Index(entry.IndexNonNull).Field("name"),
-                $"{ManagedPrefix}remove {Print.Value(entry.Item.Name)}"
-            ),
+            select Finding.Forbidden(entry.Path.Field("name"), $"{ManagedPrefix}remove {Print.Value(entry.Item.Name)}"),
             .. CheckReserved(
                 path.Field("sidecars"),
                 template.Sidecars,
@@ -87,10 +81,10 @@ internal static class NodeTemplateRules
         Func<string, bool> isReserved,
         string remedy
     ) =>
-        from entry in IndexNonNull(items)
+        from entry in path.Items(items)
         where entry.Item.GetString(key) is { } value && isReserved(value)
         select Finding.Forbidden(
-            path.Index(entry.IndexNonNull).Field(key),
+            entry.Path.Field(key),
             $"{Print.Value(entry.Item.GetString(key)!)} is {ManagedPrefix}{remedy}"
         );
 
@@ -104,17 +98,14 @@ internal static class NodeTemplateRules
     )
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var (index, item) in IndexNonNull(items))
+        foreach (var (itemPath, item) in path.Items(items))
         {
             foreach (
                 var field in otherRequired.Prepend(key).Where(field => string.IsNullOrEmpty(item.GetString(field)))
             )
-                yield return Finding.Required(path.Index(index).Field(field));
+                yield return Finding.Required(itemPath.Field(field));
             if (item.GetString(key) is { Length: > 0 } name && !seen.Add(name))
-                yield return Finding.Duplicate(path.Index(index).Field(key), Print.Value(name));
+                yield return Finding.Duplicate(itemPath.Field(key), Print.Value(name));
         }
     }
-
-    private static IEnumerable<(int IndexNonNull, T Item)> IndexNonNull<T>(IReadOnlyList<T>? items) =>
-        (items ?? []).Index().Where(entry => entry.Item is not null);
 }

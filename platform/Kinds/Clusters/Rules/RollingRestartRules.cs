@@ -41,10 +41,10 @@ internal static class RollingRestartRules
     }
 
     private static IEnumerable<Finding> CheckTimeZones(KafkaCluster cluster, RuleInput input) =>
-        from window in (cluster.Spec.Rolling.Windows ?? []).Index()
-        where window.Item is not null && RollingRestartWindows.FindTimeZone(window.Item.TimeZone) is null
+        from window in FieldPath.Spec.Field("rolling").Field("windows").Items(cluster.Spec.Rolling.Windows)
+        where RollingRestartWindows.FindTimeZone(window.Item.TimeZone) is null
         select Finding.Invalid(
-            FieldPath.Spec.Field("rolling").Field("windows").Index(window.Index).Field("timeZone"),
+            window.Path.Field("timeZone"),
             Print.Value(window.Item.TimeZone!),
             "must be a time zone such as Europe/Berlin"
         );

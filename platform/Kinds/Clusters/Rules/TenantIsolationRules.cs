@@ -93,13 +93,9 @@ internal static class TenantIsolationRules
     }
 
     private static IEnumerable<Finding> CheckSuperUsers(KafkaCluster cluster, RuleInput input) =>
-        from entry in (cluster.Spec.Authorization?.SuperUsers ?? []).Index()
-        where entry.Item is not null && TenantRules.HasUserPrefix(cluster, entry.Item)
-        select Finding.Invalid(
-            FieldPath.Spec.Field("authorization").Field("superUsers").Index(entry.Index),
-            Print.Value(entry.Item),
-            TenantRules.NameOfTenant
-        );
+        from entry in AuthorizationRules.SuperUsersOf(cluster)
+        where TenantRules.HasUserPrefix(cluster, entry.Item)
+        select Finding.Invalid(entry.Path, Print.Value(entry.Item), TenantRules.NameOfTenant);
 
     private static IEnumerable<Finding> CheckAuthorization(KafkaCluster cluster, RuleInput input)
     {

@@ -135,16 +135,12 @@ internal static class VolumeRules
         foreach (var group in NodeGroup.Of(cluster))
         {
             var seen = new HashSet<int>();
-            foreach (var (index, volume) in group.Volumes)
+            foreach (var (path, volume) in group.Volumes)
             {
                 if (volume.Id < 0)
-                    yield return Finding.Invalid(group.VolumesPath.Index(index).Field("id"), volume.Id, NotNegative);
+                    yield return Finding.Invalid(path.Field("id"), volume.Id, NotNegative);
                 if (!seen.Add(volume.Id))
-                    yield return Finding.Duplicate(
-                        group.VolumesPath.Index(index).Field("id"),
-                        Print.Value(volume.Id),
-                        NeedsUniqueId
-                    );
+                    yield return Finding.Duplicate(path.Field("id"), Print.Value(volume.Id), NeedsUniqueId);
             }
         }
     }
@@ -175,12 +171,10 @@ internal static class VolumeRules
         );
 
     private static IEnumerable<Finding> CheckSelectors(KafkaCluster cluster, RuleInput input) =>
-        from nodes in NodeGroup.Of(cluster, role =>
-            role.Storage?.Volumes?.Any(volume => volume?.Selector is not null) == true
-        )
+        from nodes in NodeGroup.Of(cluster)
         from entry in nodes.Volumes
         where entry.Volume.Selector is not null
-        from finding in CheckSelector(entry.Volume.Selector, nodes.VolumesPath.Index(entry.Index).Field("selector"))
+        from finding in CheckSelector(entry.Volume.Selector, entry.Path.Field("selector"))
         select finding;
 
     private static IEnumerable<Finding> CheckSelector(LabelSelector? selector, FieldPath path) =>
@@ -200,5 +194,5 @@ internal static class VolumeRules
         from before in pair.Old.Volumes.DistinctBy(entry => entry.Volume.Id)
         from after in pair.New.Volumes.DistinctBy(entry => entry.Volume.Id)
         where before.Volume.Id == after.Volume.Id
-        select (before.Volume, after.Volume, pair.New.VolumesPath.Index(after.Index), pair.New);
+        select (before.Volume, after.Volume, after.Path, pair.New);
 }
