@@ -56,25 +56,19 @@ internal static partial class ClassChecks
         ];
 
     /// <summary>Checks the class of each provider in <c>config.providers</c>. Source: KIP-421.</summary>
-    public static Finding[] CheckProviders(KafkaCluster cluster)
+    public static IEnumerable<Finding> CheckProviders(KafkaCluster cluster)
     {
-        if (cluster.Settings().Text("config.providers") is not { } providers)
-            return [];
         var config = new BrokerConfig(cluster);
-        var findings = new List<Finding>();
-        foreach (var name in providers.TrimStart(' ').Split(',').Select(alias => $"config.providers.{alias}.class"))
+        foreach (var alias in cluster.Settings().Text("config.providers")?.TrimStart(' ').Split(',') ?? [])
         {
+            var name = $"config.providers.{alias}.class";
             if (
                 !Settings.HasControlCharacter(name)
                 && config.Literal(name) is { } text
                 && Find(config, name, [text], ProviderClasses) is { } finding
             )
-            {
-                findings.Add(finding);
-            }
+                yield return finding;
         }
-
-        return [.. findings];
     }
 
     private static StartupCheck SingleClass(string name, params string[] builtIn) =>

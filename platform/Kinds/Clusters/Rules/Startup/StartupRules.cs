@@ -8,11 +8,11 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rules.Startup;
 /// </summary>
 internal static class StartupRules
 {
-    private static readonly StartupCheckSet Related = new([.. GroupChecks.All, .. LogChecks.All, .. NetworkChecks.All]);
+    private static readonly StartupCheck[] Related = [.. GroupChecks.All, .. LogChecks.All, .. NetworkChecks.All];
 
-    private static readonly StartupCheckSet Formats = new([.. FormatChecks.All, .. TlsChecks.All, .. ClassChecks.All]);
+    private static readonly StartupCheck[] Formats = [.. FormatChecks.All, .. TlsChecks.All, .. ClassChecks.All];
 
-    private static readonly StartupCheckSet Components = new(ComponentChecks.All);
+    private static readonly StartupCheck[] Components = [.. ComponentChecks.All];
 
     public static IEnumerable<Rule> All { get; } =
     [
@@ -21,24 +21,32 @@ internal static class StartupRules
             Severity.Deny,
             "Related settings are consistent, including their defaults",
             "Kafka compares them at startup, so the next node that restarts would stay down.",
-            (cluster, _) => Related.Find(cluster)
+            (cluster, _) => Find(Related, cluster)
         ),
         Rule.State<KafkaCluster>(
             "KC-118",
             Severity.Deny,
             "Values have a valid format and name things that exist",
             "Kafka parses addresses and looks up listeners and classes at startup, and exits if that fails.",
-            (cluster, _) => Concat(Formats.Find(cluster), ClassChecks.CheckProviders(cluster))
+            (cluster, _) => Find(Formats, cluster).Concat(ClassChecks.CheckProviders(cluster))
         ),
         Rule.State<KafkaCluster>(
             "KC-119",
             Severity.Deny,
             "Buffers, limits and timeouts allow a node to start",
             "Kafka accepts the configuration, but the node then exits or never joins the cluster.",
-            (cluster, _) => Concat(Components.Find(cluster), ComponentChecks.CheckCleanerFitsHeap(cluster))
+            (cluster, _) => Find(Components, cluster).Concat(ComponentChecks.CheckCleanerFitsHeap(cluster))
         ),
     ];
 
-    private static Finding[] Concat(Finding[] first, Finding[] second) =>
-        second.Length == 0 ? first : [.. first, .. second];
+    /// <summary>The webhook runs the rules on every request, so only the checks of the declared settings run.</summary>
+    private static IEnumerable<Finding> Find(StartupCheck[] checks, KafkaCluster cluster)
+    {
+        var config = new BrokerConfig(cluster);
+        return checks
+            .Where(check => check.Names.Any(name => cluster.Spec.Config.GetValueOrDefault(name) is not null))
+            .Where(check => check.Releases.Contains(config.Release))
+            .Select(check => check.Find(config))
+            .OfType<Finding>();
+    }
 }
