@@ -68,7 +68,7 @@ internal static class CustomListenerRules
         if (Settings.HasControlCharacter(key + value.ReplaceLineEndings(" ")))
             return Finding.InvalidWithoutValue(path, "contains a control character");
         if (CustomAuthentication.HasCredential(key, value))
-            return Finding.InvalidWithoutValue(path, $"is a secret; {PluginRules.SecretRemedy}").WithHiddenValue(value);
+            return PluginRules.Secret(path, value);
         if (key.EndsWith("sasl.jaas.config", StringComparison.Ordinal) && value.TrimEnd() is not [.., ';' or '}'])
             return Finding.InvalidWithoutValue(path, "must end with a semicolon");
         return key.StartsWith("listener.name.", StringComparison.Ordinal)

@@ -9,7 +9,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 /// <summary>KC-173 to KC-175, KC-179 and KC-180: the plugins of the nodes, and the fields that use them.</summary>
 internal static class PluginRules
 {
-    public const string SecretRemedy = "use a reference such as ${env:NAME}, and list the provider in config.providers";
+    private const string SecretRemedy =
+        "use a reference such as ${env:NAME}, and list the provider in config.providers";
 
     public static IEnumerable<Rule> All { get; } =
     [
@@ -93,11 +94,13 @@ internal static class PluginRules
     {
         if (!LiteralSecrets.IsLikely(key, value))
             return null;
-        var finding = LiteralSecrets.IsCertain(key, value)
-            ? Finding.InvalidWithoutValue(path, $"is a secret; {SecretRemedy}")
-            : Finding.InvalidWithoutValue(path, $"may be a secret; {SecretRemedy}").AsWarning();
-        return finding.WithHiddenValue(value);
+        return LiteralSecrets.IsCertain(key, value)
+            ? Secret(path, value)
+            : Finding.InvalidWithoutValue(path, $"may be a secret; {SecretRemedy}").WithHiddenValue(value).AsWarning();
     }
+
+    public static Finding Secret(FieldPath path, string value) =>
+        Finding.InvalidWithoutValue(path, $"is a secret; {SecretRemedy}").WithHiddenValue(value);
 
     private static IEnumerable<Finding> CheckAuthorizer(KafkaCluster cluster, RuleInput input)
     {

@@ -104,52 +104,32 @@ internal static class SettingRules
             Severity.Deny,
             "The configuration contains no literal secrets",
             "Anyone who can read the manifest, the audit log or the node configuration would see the secret.",
-            CheckNoSecrets
+            (cluster, _) => Classify(cluster).Select(FindSecret).OfType<Finding>()
         ),
         .. GitOpsKafka.Platform.Kinds.Clusters.Rules.Startup.StartupRules.All,
     ];
 
-    private static ClassifiedSetting[] FindSettings(KafkaCluster cluster, SettingClass settingClass) =>
-        FindSettings(cluster, setting => setting.Class == settingClass);
+    private static IEnumerable<ClassifiedSetting> FindSettings(KafkaCluster cluster, SettingClass settingClass) =>
+        Classify(cluster).Where(setting => setting.Class == settingClass);
 
-    private static ClassifiedSetting[] FindSettings(KafkaCluster cluster, Func<ClassifiedSetting, bool> predicate)
+    private static IEnumerable<ClassifiedSetting> Classify(KafkaCluster cluster)
     {
-        var (version, matches) = (cluster.VersionOrNewest(), new List<ClassifiedSetting>());
-        foreach (var (name, value) in cluster.Spec.Config)
-        {
-            if (
-                value is not null
-                && ClassifiedSetting.Classify(version, name, value.Text) is var setting
-                && predicate(setting)
-            )
-                matches.Add(setting);
-        }
-
-        return [.. matches];
-    }
-
-    private static IEnumerable<Finding> CheckNoSecrets(KafkaCluster cluster, RuleInput input)
-    {
-        const string Remedy = "use a reference such as ${env:NAME}, and list the provider in config.providers";
-        foreach (var setting in FindSettings(cluster, setting => IsSecret(setting) || IsLikelySecret(setting)))
-        {
-            yield return IsSecret(setting)
-                ? Finding.InvalidWithoutValue(setting.Path, $"is a secret; {Remedy}").WithHiddenValue(setting.Text)
-                : Finding
-                    .InvalidWithoutValue(setting.Path, $"may be a secret; {Remedy}")
-                    .WithHiddenValue(setting.Text)
-                    .AsWarning();
-        }
+        var version = cluster.VersionOrNewest();
+        return from setting in cluster.Spec.Config
+            where setting.Value is not null
+            select ClassifiedSetting.Classify(version, setting.Key, setting.Value.Text);
     }
 
     /// <summary>For a plugin's setting, only the name indicates whether the value is a secret.</summary>
-    private static bool IsLikelySecret(ClassifiedSetting setting) =>
-        setting is { Class: SettingClass.Known or SettingClass.Unknown, Definition: null }
-        && LiteralSecrets.IsLikely(setting.Name, setting.Text);
-
-    private static bool IsSecret(ClassifiedSetting setting) =>
-        setting.Class is SettingClass.Known or SettingClass.Unknown
-        && SecretSettings.ContainsLiteralSecret(setting.Name, setting.Definition, setting.Text);
+    private static Finding? FindSecret(ClassifiedSetting setting) =>
+        setting.Class switch
+        {
+            SettingClass.Unknown => PluginRules.FindSecret(setting.Path, setting.Name, setting.Text),
+            SettingClass.Known
+                when SecretSettings.ContainsLiteralSecret(setting.Name, setting.Definition, setting.Text) =>
+                PluginRules.Secret(setting.Path, setting.Text),
+            _ => null,
+        };
 
     /// <summary>
     /// Reports a retention of 0, which means "no limit" in many other systems. Source:
