@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -11,6 +12,12 @@ namespace GitOpsKafka.Platform.Resources;
 public sealed record ConfigValue(string Text)
 {
     public override string ToString() => Text;
+
+    /// <summary>Parses the value of an integer setting, or returns null if the text is no integer.</summary>
+    internal static long? ParseNumber(string? text) =>
+        long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : null;
 
     internal sealed class Converter : JsonConverter<ConfigValue>
     {

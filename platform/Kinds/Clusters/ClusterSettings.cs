@@ -1,4 +1,3 @@
-using System.Globalization;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Resources;
@@ -59,14 +58,7 @@ public static class ClusterSettings
         ?? 604_800_000;
 
     private static long? Default(KafkaCluster cluster, string name) =>
-        long.TryParse(
-            SettingTable.Find(SettingScope.Broker, cluster.VersionOrNewest(), name)?.Default,
-            NumberStyles.AllowLeadingSign,
-            CultureInfo.InvariantCulture,
-            out var number
-        )
-            ? number
-            : null;
+        ConfigValue.ParseNumber(SettingTable.Find(SettingScope.Broker, cluster.VersionOrNewest(), name)?.Default);
 
     private static long? ToMilliseconds(long? amount, long unitMs) =>
         amount switch

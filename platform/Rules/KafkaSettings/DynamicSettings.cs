@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using System.Globalization;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -88,13 +89,9 @@ public static class DynamicSettings
             SettingType.List => string.Join(',', text.Split(',', StringSplitOptions.TrimEntries)),
             SettingType.Int
             or SettingType.Short
-            or SettingType.Long
-                when long.TryParse(
-                    text.Trim(),
-                    NumberStyles.AllowLeadingSign,
-                    CultureInfo.InvariantCulture,
-                    out var integer
-                ) => integer.ToString(CultureInfo.InvariantCulture),
+            or SettingType.Long when ConfigValue.ParseNumber(text.Trim()) is { } integer => integer.ToString(
+                CultureInfo.InvariantCulture
+            ),
             SettingType.Double
                 when double.TryParse(text.Trim(), NumberStyles.Float, CultureInfo.InvariantCulture, out var number) =>
                 number.ToString(CultureInfo.InvariantCulture),

@@ -1,4 +1,5 @@
 using System.Globalization;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -52,8 +53,8 @@ internal sealed class SettingCheck(SettingDefinition definition, FieldPath path,
     private decimal? ParseInteger()
     {
         var max = MaxValueOf(definition.Type);
-        var isLong = long.TryParse(_value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number);
-        return isLong && number >= -max - 1 && number <= max ? number : null;
+        var number = ConfigValue.ParseNumber(_value);
+        return number >= -max - 1 && number <= max ? number : null;
     }
 
     /// <summary>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -14,10 +13,7 @@ internal readonly struct Settings(IReadOnlyDictionary<string, ConfigValue> confi
     // A value is null if the JSON has null there, because rules may run before the structure is validated.
     public string? Text(string name) => config.TryGetValue(name, out var value) ? value?.Text : null;
 
-    public long? Number(string name) =>
-        long.TryParse(Text(name)?.Trim(), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : null;
+    public long? Number(string name) => ConfigValue.ParseNumber(Text(name)?.Trim());
 
     public bool IsSet(string name) => Text(name) is not null;
 

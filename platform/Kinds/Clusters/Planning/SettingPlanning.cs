@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 using GitOpsKafka.Platform.Servers;
 
@@ -50,9 +50,7 @@ internal static class SettingPlanning
             from name in BrokerDefaults.InternalFactors
             where !settings.IsSet(name)
             from broker in brokers
-            where
-                int.TryParse(broker.Value.GetValueOrDefault(name)?.Static, CultureInfo.InvariantCulture, out var factor)
-                && factor > cluster.BrokerCount()
+            where ConfigValue.ParseNumber(broker.Value.GetValueOrDefault(name)?.Static) > cluster.BrokerCount()
             select (broker.Key, Name: name);
         return removed.Concat(tooHigh).ToLookup(entry => entry.Key, entry => entry.Name);
     }
@@ -152,21 +150,12 @@ internal static class SettingPlanning
         string? finalValue
     )
     {
-        if (
-            !DynamicSettings.IsThreadPool(definition.Name)
-            || !long.TryParse(target, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var targetCount)
-        )
+        if (!DynamicSettings.IsThreadPool(definition.Name) || ConfigValue.ParseNumber(target) is not { } targetCount)
             return finalValue;
         var currentCounts = entries
             .Select(entry =>
-                long.TryParse(
-                    entry.PerBroker ?? entry.ClusterWide ?? entry.Static ?? definition.Default,
-                    NumberStyles.AllowLeadingSign,
-                    CultureInfo.InvariantCulture,
-                    out var count
-                )
-                    ? count
-                    : targetCount
+                ConfigValue.ParseNumber(entry.PerBroker ?? entry.ClusterWide ?? entry.Static ?? definition.Default)
+                ?? targetCount
             )
             .ToList();
         var (min, max) = (Math.Max(1, currentCounts.Max() / 2), currentCounts.Min() * 2);

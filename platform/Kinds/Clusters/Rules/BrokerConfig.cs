@@ -1,5 +1,5 @@
-using System.Globalization;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -46,10 +46,7 @@ internal sealed class BrokerConfig(KafkaCluster cluster)
         return isProvided ? null : text.Trim(' ');
     }
 
-    public long? Number(string name) =>
-        long.TryParse(Text(name), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : null;
+    public long? Number(string name) => ConfigValue.ParseNumber(Text(name));
 
     public bool IsTrue(string name) => string.Equals(Text(name), "true", StringComparison.OrdinalIgnoreCase);
 
