@@ -1,6 +1,5 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
@@ -26,7 +25,7 @@ public static class Decisions
         )
             return $"user {user[prefix.Length..]}";
 
-        var owners = FieldOwners.Of(live, [new FieldDelta($"metadata.annotations[{annotation}]", null, null)]);
-        return owners.IsEmpty ? null : string.Join(", ", owners.Select(owner => $"field manager {owner.Manager}"));
+        var owners = FieldOwners.ManagersOf(live, $"metadata.annotations[{annotation}]");
+        return owners.IsEmpty ? null : string.Join(", ", owners.Select(owner => $"field manager {owner}"));
     }
 }

@@ -107,8 +107,8 @@ public static class ResourceOperations
     {
         var isFromGit =
             operation is { RequestPath: null, AutomaticReason: null } && !UnmanagedResources.IsUnmanaged(live);
-        var managers = FieldOwners.Of(live, [new FieldDelta(operation.RequestPath ?? "spec", null, null)]);
-        var manual = isFromGit ? null : string.Join(", ", managers.Select(owner => owner.Manager).Distinct());
+        var managers = FieldOwners.ManagersOf(live, operation.RequestPath ?? "spec");
+        var manual = isFromGit ? null : string.Join(", ", managers);
         var server = ResourceKinds.ParentOf(live) is { } parent
             ? observed.FindIfObserved(ResourceKinds.ObjectOf(parent)) ?? live
             : live;

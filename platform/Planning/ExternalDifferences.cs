@@ -45,10 +45,7 @@ internal sealed record ExternalDifferences(
             where deletion?.HasOwnerOf(child.Desired) == true
             select deletion.ToDelta(child.Desired.Key),
         ];
-        string[] managers =
-        [
-            .. changed.SelectMany(child => FieldOwners.Of(child.Live!, child.AllDeltas)).Select(owner => owner.Manager),
-        ];
+        string[] managers = [.. changed.SelectMany(child => FieldOwners.Of(child.Live!, child.AllDeltas))];
         var hasExternalCause = managers.Length > 0 || deleted.Length > 0;
         return new ExternalDifferences(
             [.. changed.SelectMany(child => child.QualifiedDeltas()), .. deleted],

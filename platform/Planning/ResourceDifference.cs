@@ -148,15 +148,7 @@ internal sealed record ResourceDifference(
             && (Live is null || !Deltas.IsEmpty || (external.IsDrift && !AwaitsApproval));
         var managers = Live is null
             ? external.Managers
-            :
-            [
-                .. FieldOwners
-                    .Of(Live, Deltas)
-                    .Select(owner => owner.Manager)
-                    .Concat(external.Managers)
-                    .Distinct(StringComparer.Ordinal)
-                    .Order(StringComparer.Ordinal),
-            ];
+            : [.. FieldOwners.Of(Live, Deltas).Union(external.Managers).Order(StringComparer.Ordinal)];
         // A new manifest is one change, whether or not Kafka has been observed yet. Otherwise it is requested twice.
         var id = ChangeId ?? NewId(IsManifestApplied ? deltas : Deltas, external.Versions);
         return new Change(

@@ -13,21 +13,21 @@ public static class FieldOwners
 {
     /// <summary>
     /// Returns the field managers that own any of the fields, except for <see cref="MetadataKeys.IsAutomated"/> ones.
-    /// The result is distinct, and sorted by manager and operation. It is empty if no owner can be identified, as for a
-    /// field that was removed.
+    /// The result is distinct and in ordinal order. It is empty if no owner can be identified, as for a field that
+    /// was removed.
     /// </summary>
-    public static ImmutableArray<FieldOwner> Of(KubeObject live, IEnumerable<FieldDelta> deltas) =>
+    public static ImmutableArray<string> Of(KubeObject live, IEnumerable<FieldDelta> deltas) =>
         Of(live, deltas, since: "");
 
     /// <summary>Returns the distinct names of the owners of one field, in ordinal order.</summary>
     public static ImmutableArray<string> ManagersOf(KubeObject live, string path) =>
-        [.. Of(live, [new FieldDelta(path, null, null)]).Select(owner => owner.Manager).Distinct()];
+        Of(live, [new FieldDelta(path, null, null)]);
 
     /// <summary>
     /// Like <see cref="Of(KubeObject, IEnumerable{FieldDelta})"/>, but returns only the field managers that wrote after
     /// GitOpsKafka did, or in the same second.
     /// </summary>
-    public static ImmutableArray<FieldOwner> SinceLastApply(KubeObject live, IEnumerable<FieldDelta> deltas) =>
+    public static ImmutableArray<string> SinceLastApply(KubeObject live, IEnumerable<FieldDelta> deltas) =>
         Of(
             live,
             deltas,
@@ -40,7 +40,7 @@ public static class FieldOwners
         );
 
     /// <param name="since">A timestamp in the format of the API server, which sorts chronologically as text.</param>
-    private static ImmutableArray<FieldOwner> Of(KubeObject live, IEnumerable<FieldDelta> deltas, string since)
+    private static ImmutableArray<string> Of(KubeObject live, IEnumerable<FieldDelta> deltas, string since)
     {
         var paths = deltas.Select(delta => delta.Path).ToList();
         return
@@ -50,10 +50,9 @@ public static class FieldOwners
                 .Where(entry => !MetadataKeys.IsAutomated(Text(entry, "manager"u8)))
                 .Where(entry => string.CompareOrdinal(Text(entry, "time"u8), since) >= 0)
                 .Where(entry => paths.Exists(path => OwnedPaths.Overlap(entry, live.Key.Type, path)))
-                .Select(entry => new FieldOwner(Text(entry, "manager"u8), Text(entry, "operation"u8)))
+                .Select(entry => Text(entry, "manager"u8))
                 .Distinct()
-                .OrderBy(owner => owner.Manager, StringComparer.Ordinal)
-                .ThenBy(owner => owner.Operation, StringComparer.Ordinal),
+                .Order(StringComparer.Ordinal),
         ];
     }
 

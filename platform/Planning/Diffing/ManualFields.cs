@@ -38,7 +38,7 @@ public static class ManualFields
     public static IEnumerable<string> In(KubeObject live) =>
         !UnmanagedResources.IsUnmanaged(live) && ForeignFields.ExistIn(live)
             ? from delta in FindChanges(ForeignFields.RemoveFrom(live), live)
-            where FieldOwners.Of(live, [delta]).Any(owner => IsKubectl(owner.Manager))
+            where FieldOwners.Of(live, [delta]).Any(IsKubectl)
             select delta.Path
             : [];
 

@@ -129,5 +129,5 @@ public sealed class MergePatchTests(BareApiServer server)
         api.ApplyAsync(live.ToAnnotationPatch(name, value), ApplyOptions.WorkerPatch, default);
 
     private static IEnumerable<string> OwnersOf(KubeObject live, string annotation) =>
-        FieldOwners.Of(live, [new($"metadata.annotations[{annotation}]", null, null)]).Select(owner => owner.Manager);
+        FieldOwners.Of(live, [new($"metadata.annotations[{annotation}]", null, null)]);
 }

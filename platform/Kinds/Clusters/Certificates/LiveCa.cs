@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
@@ -101,9 +100,7 @@ public sealed record LiveCa
                 : Certificate.ReadAllOrEmpty(SecretText.Read(trustSecret, CertificateSecrets.CertificateFile)),
             IsTrustModifiedExternally =
                 trustSecret is not null
-                && !FieldOwners
-                    .Of(trustSecret, [new FieldDelta($"data[{CertificateSecrets.CertificateFile}]", null, null)])
-                    .IsEmpty,
+                && !FieldOwners.ManagersOf(trustSecret, $"data[{CertificateSecrets.CertificateFile}]").IsEmpty,
             TrustedSince = CertificateAnnotations.ReadTrustedSince(trustSecret),
             Generation = int.TryParse(keySecret?.Annotation(CertificateAnnotations.Generation), out var generation)
                 ? generation

@@ -54,12 +54,7 @@ public static class SecretDrift
                         Redaction.Of(new FieldDelta($"{desired.Key}: {delta.Path}", delta.After, delta.After))
                     ),
                 ],
-                [
-                    .. FieldOwners
-                        .SinceLastApply(live, changed)
-                        .Select(owner => owner.Manager)
-                        .Distinct(StringComparer.Ordinal),
-                ],
+                FieldOwners.SinceLastApply(live, changed),
                 $"{live.Uid}@{live.ResourceVersion}"
             );
     }

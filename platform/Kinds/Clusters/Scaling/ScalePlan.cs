@@ -69,7 +69,7 @@ internal sealed record ScalePlan(
         && (
             difference.Desired.ExternalReplicas is not null
             || observed.Find(new ClusterIdentity(cluster, "").Brokers.StatefulSetKey) is not { } statefulSet
-            || FieldOwners.Of(statefulSet, [new FieldDelta("spec.replicas", null, null)]).IsEmpty
+            || FieldOwners.ManagersOf(statefulSet, "spec.replicas").IsEmpty
         );
 
     /// <summary>

@@ -22,7 +22,7 @@ public sealed class FieldOwnersTests
 
         var owners = FieldOwners.Of(live, Diff(Topic("""{"partitions": 3, "config": {"retention.ms": 2}}"""), live));
 
-        Assert.Equal(["kubectl (Apply)", "kubectl-edit (Update)"], owners.Select(owner => owner.ToString()));
+        Assert.Equal(["kubectl", "kubectl-edit"], owners.AsEnumerable());
     }
 
     [Fact]
@@ -53,8 +53,8 @@ public sealed class FieldOwnersTests
             live
         );
 
-        Assert.Equal("kubectl-set", Assert.Single(FieldOwners.Of(live, image)).Manager);
-        Assert.Equal("helm", Assert.Single(FieldOwners.Of(live, arguments)).Manager);
+        Assert.Equal("kubectl-set", Assert.Single(FieldOwners.Of(live, image)));
+        Assert.Equal("helm", Assert.Single(FieldOwners.Of(live, arguments)));
     }
 
     [Fact]
@@ -83,7 +83,7 @@ public sealed class FieldOwnersTests
                 "gitopskafka-setup",
                 "gitopskafkaesque",
             ],
-            FieldOwners.Of(live, Diff(Topic("""{"partitions": 3}"""), live)).Select(owner => owner.Manager)
+            FieldOwners.Of(live, Diff(Topic("""{"partitions": 3}"""), live)).AsEnumerable()
         );
     }
 
