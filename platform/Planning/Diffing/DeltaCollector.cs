@@ -34,6 +34,7 @@ internal struct DeltaCollector
         }
     }
 
+    /// <summary>Returns the first delta of each path, sorted by path (ordinal).</summary>
     public readonly ImmutableArray<FieldDelta> SortedByPath() =>
         _deltas is null
             ? []
@@ -41,6 +42,7 @@ internal struct DeltaCollector
             [
                 .. _deltas
                     .Select(delta => delta with { Path = PathText.Complete(delta.Path) })
+                    .DistinctBy(delta => delta.Path)
                     .OrderBy(delta => delta.Path, StringComparer.Ordinal),
             ];
 

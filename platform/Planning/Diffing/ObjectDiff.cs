@@ -13,8 +13,8 @@ namespace GitOpsKafka.Platform.Planning.Diffing;
 /// (<see cref="MergeKeys"/>) are matched by key, and other lists are replaced as a whole. An empty object or list
 /// equals an absent one, and a desired null is ignored. Server defaults and the fields of other managers are left
 /// unchanged. A field that was applied earlier and is no longer desired is removed, unless another manager also owns
-/// it. <see cref="AtomicObjects"/> and <see cref="AtomicPodFields"/> are replaced as a whole. Nothing is allocated
-/// while nothing differs, except for owned entries of keyed lists.
+/// it. <see cref="AtomicObjects"/> are replaced as a whole. Nothing is allocated while nothing differs, except for
+/// owned entries of keyed lists.
 /// </remarks>
 public static class ObjectDiff
 {
@@ -52,8 +52,7 @@ public static class ObjectDiff
             AtomicObjects.CollectSelectorKeys(desired, live, ref deltas);
         }
 
-        var removals = live is null ? [] : AtomicPodFields.RemovalsOf(desired, live, fieldManager);
-        return removals.IsEmpty ? deltas.SortedByPath() : Union(deltas.SortedByPath(), removals);
+        return deltas.SortedByPath();
     }
 
     /// <inheritdoc cref="Between(KubeObject, KubeObject?, string, ImmutableArray{string})"/>
@@ -103,7 +102,8 @@ public static class ObjectDiff
     )
     {
         var countBefore = deltas.Count;
-        new ReleasedFields(live, ignoredKeys).Collect(desired, fieldManager, ref deltas);
+        var hasPodTemplate = live.Key.Type == ResourceType.StatefulSets;
+        new ReleasedFields(live, ignoredKeys, hasPodTemplate).Collect(desired, fieldManager, ref deltas);
         if (deltas.Count > countBefore)
             RemoveShared(live, fieldManager, countBefore, ref deltas);
     }

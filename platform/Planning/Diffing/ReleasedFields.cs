@@ -11,7 +11,11 @@ namespace GitOpsKafka.Platform.Planning.Diffing;
 /// The names of owned fields (<c>f:</c> for a field, <c>k:</c> for an entry by key, <c>v:</c> for an entry by value)
 /// follow sigs.k8s.io/structured-merge-diff/v4/fieldpath.
 /// </summary>
-internal readonly struct ReleasedFields(KubeObject live, ImmutableArray<string> ignoredKeys)
+/// <param name="includesPodFieldParts">
+/// Whether to also find what is removed from the atomic values of a pod template, such as one key of its
+/// <c>nodeSelector</c>. The managed fields show which values are atomic.
+/// </param>
+internal readonly struct ReleasedFields(KubeObject live, ImmutableArray<string> ignoredKeys, bool includesPodFieldParts)
 {
     private readonly bool _isOwnKind = live.Key.Type.Group == ResourceKinds.Group;
 
@@ -59,15 +63,13 @@ internal readonly struct ReleasedFields(KubeObject live, ImmutableArray<string> 
     {
         if (context == FieldContext.LabelsOrAnnotations && JsonFields.IsAnyOf(name, ignoredKeys))
             return;
+        var (desiredValue, currentValue) = (JsonFields.Find(desired, name), JsonFields.Find(current, name));
+        var isLeaf = ManagedFields.IsLeaf(owned.Value);
+        var inner = context.Enter(name, _isOwnKind);
         var countBefore = deltas.Count;
-        Compare(
-            owned.Value,
-            JsonFields.Find(desired, name),
-            JsonFields.Find(current, name),
-            ManagedFields.IsLeaf(owned.Value),
-            context.Enter(name, _isOwnKind),
-            ref deltas
-        );
+        Compare(owned.Value, desiredValue, currentValue, isLeaf, inner, ref deltas);
+        if (includesPodFieldParts && isLeaf && JsonFields.IsAnyOf(name, AtomicObjects.PodFields))
+            AtomicObjects.CollectOmitted(desiredValue, currentValue, inner, ref deltas);
         if (deltas.Count > countBefore)
             deltas.Prefix(countBefore, PathText.Field(context, name));
     }
@@ -84,11 +86,13 @@ internal readonly struct ReleasedFields(KubeObject live, ImmutableArray<string> 
         var desiredEntry = JsonFields.FindEntry(desired, key, keys);
         var currentEntry = JsonFields.FindEntry(current, key, keys);
         var isAtomic = context == FieldContext.OwnerReferences && ManagedFields.IsLeaf(owned.Value);
-        var isWhole = isAtomic || ManagedFields.OwnsNodeItself(owned.Value);
+        // An atomic entry, such as an image pull secret, is owned without any of its fields.
+        var isAtomicInPod = includesPodFieldParts && owned.Value.IsEmpty();
+        var isWhole = isAtomic || isAtomicInPod || ManagedFields.OwnsNodeItself(owned.Value);
         var countBefore = deltas.Count;
         Compare(owned.Value, desiredEntry, currentEntry, isWhole, context, ref deltas);
         if (isAtomic)
-            AtomicObjects.CollectOmittedFields(desiredEntry, currentEntry, ref deltas);
+            AtomicObjects.CollectOmitted(desiredEntry, currentEntry, FieldContext.Plain, ref deltas);
         if (deltas.Count > countBefore)
             deltas.Prefix(countBefore, PathText.Entry(key, keys));
     }

@@ -44,12 +44,12 @@ internal static class StatefulSetAdditions
     private static ImmutableArray<FieldDelta> FindTemplateAdditions(KubeObject desired, KubeObject live)
     {
         var deltas = default(DeltaCollector);
-        var fields = new ReleasedFields(live, []);
+        var fields = new ReleasedFields(live, [], includesPodFieldParts: false);
         foreach (var entry in ManagedFields.Of(live))
         {
             if (!ManagedFields.HasManager(entry, MetadataKeys.FieldManager))
                 fields.Walk(
-                    FindNested(ManagedFields.OwnedFields(entry), "f:spec"u8, "f:template"u8),
+                    JsonFields.Find(JsonFields.Find(ManagedFields.OwnedFields(entry), "f:spec"u8), "f:template"u8),
                     TemplateOf(desired),
                     TemplateOf(live),
                     FieldContext.Spec,
@@ -61,12 +61,8 @@ internal static class StatefulSetAdditions
             return [];
         deltas.Prefix(0, ".spec.template");
         deltas.RemoveWhere(0, path => path == RestartedAtPath);
-        return [.. deltas.SortedByPath().DistinctBy(delta => delta.Path)];
+        return deltas.SortedByPath();
     }
 
-    private static JsonElement TemplateOf(KubeObject statefulSet) =>
-        FindNested(statefulSet.Json, "spec"u8, "template"u8);
-
-    private static JsonElement FindNested(JsonElement parent, ReadOnlySpan<byte> outer, ReadOnlySpan<byte> inner) =>
-        JsonFields.Find(JsonFields.Find(parent, outer), inner);
+    private static JsonElement TemplateOf(KubeObject statefulSet) => statefulSet.At("spec", "template") ?? default;
 }
