@@ -1,4 +1,5 @@
 using System.Globalization;
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -158,7 +159,7 @@ public class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResource, Re
     private bool IsNew(KubeObject resource, string value)
     {
         var kind = ResourceKinds.Get(resource.Key.Type.Kind);
-        var name = LiveRelatedResources.Read(resource) is { } parsed ? kind.GuardedNameOf(parsed) : null;
+        var name = Declarations.NameOf(LiveRelatedResources.Read(resource));
         var target = name is null ? $"{resource.Key}" : $"{kind.Name} {name} {kind.ParentOf(resource)}";
         return _seen.Add((target, value));
     }

@@ -24,6 +24,9 @@ public static class Declarations
     /// <summary>Returns whether the resource manages a topic, user, subject or connector.</summary>
     public static bool IsServerObject(Resource resource) => resource is IServerObject;
 
+    /// <summary>Returns the <see cref="IServerObject.Name"/>, or null if the resource has no such object.</summary>
+    internal static string? NameOf(Resource? resource) => (resource as IServerObject)?.Name;
+
     /// <summary>Returns whether another live resource holds the name of the resource's object.</summary>
     public static bool HasSuccessor(Resource resource, ObservedState observed) =>
         FindSuccessors(resource, observed).Any();
@@ -42,8 +45,7 @@ public static class Declarations
     /// <summary>
     /// Returns whether a name is not the one that the resource declares, as for a connector of a mirror.
     /// </summary>
-    public static bool IsFurtherName(Resource resource, string name) =>
-        ResourceKinds.Of(resource).GuardedNameOf(resource) != name;
+    public static bool IsFurtherName(Resource resource, string name) => NameOf(resource) != name;
 
     /// <summary>Returns whether a live resource declares a further name of another one, on the same server.</summary>
     public static bool HasOtherOwner(Resource resource, string name, ObservedState observed)
@@ -123,7 +125,7 @@ public static class Declarations
     private static IEnumerable<Resource> FindOn(ResourceKey parent, Resource resource, IRelatedResources related)
     {
         var kind = ResourceKinds.Of(resource);
-        if (kind.GuardedNameOf(resource) is not { } name)
+        if (NameOf(resource) is not { } name)
             return [];
         return kind.FindByGuardedName(related, parent.Namespace, name)
             .Where(other =>

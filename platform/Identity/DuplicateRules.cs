@@ -33,7 +33,7 @@ internal static class DuplicateRules
             var kind = ResourceKinds.Of(resource);
             yield return Finding.Duplicate(
                 FieldPath.Spec.Field(kind.Parent!.Field),
-                Print.Value(kind.GuardedNameOf(resource)!),
+                Print.Value(Declarations.NameOf(resource)!),
                 $"also managed by {Declarations.Describe(resource, other)}, whose server has the same cluster ID or "
                     + "address; remove one of the two resources"
             );

@@ -153,5 +153,5 @@ public static class Duplicates
     private static string RemovalWarning(Resource resource) =>
         $"if this is the only manifest of {NameOf(resource)}, removing it deletes {NameOf(resource)} on the server";
 
-    private static string NameOf(Resource resource) => Print.Value(ResourceKinds.Of(resource).GuardedNameOf(resource)!);
+    private static string NameOf(Resource resource) => Print.Value(Declarations.NameOf(resource)!);
 }

@@ -199,7 +199,7 @@ public sealed class Handovers
         && live.FindTrueCondition("Stalled")?.Reason is { } reason
         && ResourceKinds.Get(parent.Kind).ReadOnlyReasons.Contains(reason);
 
-    private static string NameOf(Resource resource) => Print.Value(ResourceKinds.Of(resource).GuardedNameOf(resource)!);
+    private static string NameOf(Resource resource) => Print.Value(Declarations.NameOf(resource)!);
 
     private static Change Block(Change change, string code, string explanation) =>
         change.BlockedBy(new BlockReason(code, explanation));

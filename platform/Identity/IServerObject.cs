@@ -8,6 +8,12 @@ internal interface IServerObject
     ResourceStatus? Status { get; }
 
     /// <summary>
+    /// The name of the object in the parent. A deletion must keep the object while another resource declares it. See
+    /// <see cref="Handovers"/>.
+    /// </summary>
+    string Name { get; }
+
+    /// <summary>
     /// The name of the object, if the status shows that the server has ever matched the resource. Until then, an object
     /// with that name can belong to someone else.
     /// </summary>

@@ -33,8 +33,8 @@ internal sealed class Successors(Revision revision, ObservedState observed)
             .Select(desired => desired.Value)
             .Concat(FindUnmanaged())
             .Where(resource => resource is IServerObject)
-            .ToLookup(resource => (resource.Kind, ResourceKinds.Of(resource).GuardedNameOf(resource)));
-        return _declaredByName[(old.Kind, ResourceKinds.Of(old).GuardedNameOf(old))]
+            .ToLookup(resource => (resource.Kind, Declarations.NameOf(resource)));
+        return _declaredByName[(old.Kind, Declarations.NameOf(old))]
             .Where(other => other.Key != old.Key && IsEntitled(other))
             .OrderBy(other => other.Key)
             .ToLookup(other => CompareServers(old, other));

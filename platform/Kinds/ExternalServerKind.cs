@@ -38,6 +38,4 @@ public abstract class ExternalServerKind<TServer>(string plural) : ServerObjectK
 
     /// <summary>Returns no effects, because the server and its contents are kept.</summary>
     protected override IEnumerable<Effect> PlanDeletion(TServer resource, ObservedState observed) => [];
-
-    protected override string? GuardedNameOf(TServer resource) => null;
 }

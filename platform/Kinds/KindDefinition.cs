@@ -174,13 +174,7 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>Returns the effects that precede the deletion of the Kubernetes object.</summary>
     internal abstract IEnumerable<Effect> PlanDeletion(KubeObject live, ObservedState observed);
 
-    /// <summary>
-    /// Returns the name, in its parent, of the object that a deletion must keep while another resource declares it.
-    /// Null if the resource has no such object. See <see cref="Identity.Handovers"/>.
-    /// </summary>
-    internal abstract string? GuardedNameOf(Resource resource);
-
-    /// <summary>Returns the resources with this <see cref="GuardedNameOf"/> whose parent is in the namespace.</summary>
+    /// <summary>Returns the resources that manage an object of this name in a parent of the namespace.</summary>
     internal abstract IEnumerable<Resource> FindByGuardedName(
         IRelatedResources related,
         string @namespace,

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -16,7 +17,7 @@ public abstract class KindDefinition<TResource>(string plural)
     where TResource : Resource
 {
     private static readonly ResourceIndex<TResource> ByGuardedName = new(resource =>
-        ResourceKinds.Of(resource).GuardedNameOf(resource) ?? ""
+        Declarations.NameOf(resource) ?? ""
     );
 
     public sealed override bool IsDeletionProtected(Resource resource) => IsDeletionProtected((TResource)resource);
@@ -28,8 +29,6 @@ public abstract class KindDefinition<TResource>(string plural)
 
     internal sealed override IEnumerable<Effect> PlanDeletion(KubeObject live, ObservedState observed) =>
         ResourceJson.TryRead<TResource>(live.Json) is { } resource ? PlanDeletion(resource, observed) : [];
-
-    internal sealed override string? GuardedNameOf(Resource resource) => GuardedNameOf((TResource)resource);
 
     internal sealed override IEnumerable<Resource> FindByGuardedName(
         IRelatedResources related,
@@ -45,7 +44,4 @@ public abstract class KindDefinition<TResource>(string plural)
 
     /// <inheritdoc cref="KindDefinition.PlanDeletion"/>
     protected abstract IEnumerable<Effect> PlanDeletion(TResource resource, ObservedState observed);
-
-    /// <inheritdoc cref="KindDefinition.GuardedNameOf"/>
-    protected abstract string? GuardedNameOf(TResource resource);
 }

@@ -53,8 +53,6 @@ public abstract class StatelessKindDefinition<TResource>(string plural)
     /// <summary>Returns no effects, because Kubernetes deletes the generated objects with their owner.</summary>
     protected override IEnumerable<Effect> PlanDeletion(TResource resource, ObservedState observed) => [];
 
-    protected override string? GuardedNameOf(TResource resource) => null;
-
     /// <summary>Returns the risks of changing the fields that only this kind has. May be empty.</summary>
     protected abstract IEnumerable<Hazard> RateSpec(TResource previous, TResource resource);
 

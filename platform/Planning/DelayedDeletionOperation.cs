@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
@@ -32,8 +33,7 @@ public sealed class DelayedDeletionOperation : OperationType
         if (!DeletionDelays.HasStarted(live) || DeletionDelays.DeadlineOf(live) is null)
             yield break;
         var kind = ResourceKinds.Get(live.Key.Type.Kind);
-        var name = (LiveRelatedResources.Read(live) is { } resource ? kind.GuardedNameOf(resource) : null)
-            ?? live.Key.Name;
+        var name = Declarations.NameOf(LiveRelatedResources.Read(live)) ?? live.Key.Name;
         yield return new DueOperation(name, $"delete {kind.Deletion.Destroys!.Noun} {name} after its delay")
         {
             // A deletion with kubectl overtakes the delay.

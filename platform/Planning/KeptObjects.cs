@@ -59,7 +59,7 @@ public static class KeptObjects
     /// has applied it for this resource, and for no other.
     /// </summary>
     private static bool HasOwnName(ITenantKind kind, Resource resource, ObservedState observed) =>
-        ((IServerObject)resource).AdoptedName == ResourceKinds.Of(resource).GuardedNameOf(resource)
+        ((IServerObject)resource).AdoptedName == Declarations.NameOf(resource)
         && kind.FindWithSameName(resource, new LiveRelatedResources(observed))
             .All(other => other is IServerObject { AdoptedName: null } || other.Key == resource.Key);
 

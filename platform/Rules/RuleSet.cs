@@ -78,8 +78,7 @@ public static class RuleSet
     /// terminating resource. Any other update would direct its finalizer at an object that it never managed.
     /// </summary>
     public static bool HaveSameTarget(Resource old, Resource updated) =>
-        old.TryParentKey() == updated.TryParentKey()
-        && ResourceKinds.Of(old).GuardedNameOf(old) == ResourceKinds.Of(updated).GuardedNameOf(updated);
+        old.TryParentKey() == updated.TryParentKey() && Declarations.NameOf(old) == Declarations.NameOf(updated);
 
     private static List<Violation> FindViolations(IEnumerable<Rule> rules, RuleInput input) =>
         [.. SeverityPolicy.Apply(Rule.Evaluate(rules, input), input)];

@@ -41,7 +41,7 @@ internal sealed class ExternalPolicy : ServerPolicy
     public override BlockReason? CheckOwnership(Resource resource)
     {
         var kind = ResourceKinds.Of(resource);
-        return ExplainForeignName(kind.Deletion.Destroys, kind.GuardedNameOf(resource)!) is { } problem
+        return ExplainForeignName(kind.Deletion.Destroys, Declarations.NameOf(resource)!) is { } problem
             ? new BlockReason(
                 ExternalReasons.NotOwned,
                 $"{problem} of {resource.TryParentKey()}; add a prefix there, or remove this resource"

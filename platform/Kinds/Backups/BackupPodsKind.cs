@@ -66,6 +66,4 @@ public abstract class BackupPodsKind<TResource>(string plural) : KindDefinition<
 
     /// <summary>Returns no effects. Kubernetes deletes the generated objects, and the stored data is kept.</summary>
     protected override IEnumerable<Effect> PlanDeletion(TResource resource, ObservedState observed) => [];
-
-    protected sealed override string? GuardedNameOf(TResource resource) => null;
 }

@@ -299,6 +299,4 @@ public sealed class ClusterKind
 
     /// <summary>Returns no effects, because the <see cref="Teardown"/> stops the nodes.</summary>
     protected override IEnumerable<Effect> PlanDeletion(KafkaCluster resource, ObservedState observed) => [];
-
-    protected override string? GuardedNameOf(KafkaCluster resource) => null;
 }

@@ -161,6 +161,4 @@ public sealed class ConnectorKind : ServerObjectKind<KafkaConnector>, ILocallyPl
         ServerPolicy.KeepsObjectOf(resource, observed)
             ? [new ExternalEffect.KeepConnector(resource.ConnectorName)]
             : [new ConnectorEffect.DeleteConnector(resource.ConnectorName, [.. resource.Spec.PreservedConfig ?? []])];
-
-    protected override string? GuardedNameOf(KafkaConnector resource) => resource.ConnectorName;
 }

@@ -27,6 +27,8 @@ public sealed record KafkaConnector : Resource, IServerObject
 
     ResourceStatus? IServerObject.Status => Status;
 
+    string IServerObject.Name => ConnectorName;
+
     string? IServerObject.AdoptedName =>
         Status?.State is null || Status.OnlyObserved == true || ExternalReasons.IsFromObserveMode(Status)
             ? null

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Tenancy;
@@ -10,7 +11,7 @@ internal static class ServiceTenants
     /// <param name="nameField">The field of the spec that overrides <c>metadata.name</c>.</param>
     public static IEnumerable<Finding> CheckName(Resource resource, string nameField, TenantGrant grant)
     {
-        var name = ResourceKinds.Of(resource).GuardedNameOf(resource)!;
+        var name = Declarations.NameOf(resource)!;
         var prefixes = FindTenant(resource, grant)?.Prefixes;
         if (!TenantGrant.Covers(prefixes, name))
         {

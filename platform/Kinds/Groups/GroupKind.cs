@@ -111,6 +111,4 @@ public sealed class GroupKind : ServerObjectKind<KafkaGroup>, ITenantKind, IProf
 
     protected override IEnumerable<Effect> PlanDeletion(KafkaGroup resource, ObservedState observed) =>
         [GroupPlanning.PlanDeletion(resource, observed)];
-
-    protected override string? GuardedNameOf(KafkaGroup resource) => resource.GroupId;
 }

@@ -19,6 +19,8 @@ public sealed record KafkaGroup : Resource, IServerObject
 
     ResourceStatus? IServerObject.Status => Status;
 
+    string IServerObject.Name => GroupId;
+
     string? IServerObject.AdoptedName =>
         Status is { ConfigKeys: not null } or { OffsetReset: not null } ? GroupId : null;
 

@@ -130,7 +130,4 @@ public sealed class MirrorKind : ServerObjectKind<KafkaMirror>, ILocallyPlannedK
     /// <summary>Returns no effects, because a worker deletes the connectors during the teardown.</summary>
     protected override IEnumerable<Effect> PlanDeletion(KafkaMirror resource, ObservedState observed) =>
         MirrorConnectors.NamesOf(resource.Metadata.Name).Select(name => new ConnectorEffect.DeleteConnector(name, []));
-
-    /// <summary>Returns null, because the copied topics and the offsets of the connectors are kept.</summary>
-    protected override string? GuardedNameOf(KafkaMirror resource) => null;
 }

@@ -21,6 +21,8 @@ public sealed record Schema : Resource, IServerObject
 
     ResourceStatus? IServerObject.Status => Status;
 
+    string IServerObject.Name => SubjectName;
+
     string? IServerObject.AdoptedName => Status?.Id is null || Status.OnlyObserved == true ? null : SubjectName;
 
     /// <summary>The subject name in the registry: <c>spec.subject</c>, or <c>metadata.name</c> by default.</summary>

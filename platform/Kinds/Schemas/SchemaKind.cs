@@ -171,6 +171,4 @@ public sealed class SchemaKind
         else if (registry is null || registry.Subjects.ContainsKey(resource.SubjectName))
             yield return new SchemaEffect.DeleteSubject(resource.SubjectName);
     }
-
-    protected override string? GuardedNameOf(Schema resource) => resource.SubjectName;
 }

@@ -57,6 +57,4 @@ public sealed class SourceKind : KindDefinition<GitSource>
 
     /// <summary>Returns no effects, because the resources of a deleted source are kept.</summary>
     protected override IEnumerable<Effect> PlanDeletion(GitSource resource, ObservedState observed) => [];
-
-    protected override string? GuardedNameOf(GitSource resource) => null;
 }

@@ -21,6 +21,8 @@ public sealed record KafkaTopic : Resource, IServerObject
 
     ResourceStatus? IServerObject.Status => Status;
 
+    string IServerObject.Name => TopicName;
+
     string? IServerObject.AdoptedName =>
         Status?.Partitions is null || Status.OnlyObserved == true || ExternalReasons.IsFromObserveMode(Status)
             ? null

@@ -247,6 +247,4 @@ public sealed class TopicKind
             new TopicEffect.DeleteTopic(resource.TopicName),
         ];
     }
-
-    protected override string? GuardedNameOf(KafkaTopic resource) => resource.TopicName;
 }

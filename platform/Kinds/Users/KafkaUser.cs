@@ -21,6 +21,8 @@ public sealed record KafkaUser : Resource, IServerObject
 
     ResourceStatus? IServerObject.Status => Status;
 
+    string IServerObject.Name => UserName;
+
     string? IServerObject.AdoptedName => Status?.UserName;
 
     string? IServerObject.FindHandoverObstacle(Resource successor) =>

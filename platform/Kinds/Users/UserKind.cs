@@ -203,8 +203,6 @@ public sealed class UserKind : ServerObjectKind<KafkaUser>, ILocallyPlannedKind,
     protected override IEnumerable<Effect> PlanDeletion(KafkaUser resource, ObservedState observed) =>
         [UserPlanning.PlanDeletion(resource, observed)];
 
-    protected override string? GuardedNameOf(KafkaUser resource) => resource.UserName;
-
     /// <summary>A new password replaces the old one, but a certificate keeps its access unless its name loses it.</summary>
     internal override bool IsRemovedBeforeRecreation(KubeObject live) => live.WasIssuedCertificate;
 }

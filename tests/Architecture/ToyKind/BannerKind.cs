@@ -82,8 +82,6 @@ internal sealed class BannerKind() : KindDefinition<Banner>("banners")
     protected override IEnumerable<Effect> PlanDeletion(Banner resource, ObservedState observed) =>
         [new BannerEffect.RemoveBanner(resource.Metadata.Name)];
 
-    protected override string? GuardedNameOf(Banner resource) => null;
-
     private static IEnumerable<Finding> CheckText(Banner banner, RuleInput input)
     {
         if (banner.Spec.Text.Contains('!', StringComparison.Ordinal))
