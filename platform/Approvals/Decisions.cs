@@ -1,6 +1,5 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
@@ -18,8 +17,8 @@ public static class Decisions
         if (user is not null)
             return $"user {user}";
 
-        var owners = FieldOwners.Of(live, [new FieldDelta($"metadata.annotations[{annotation}]", null, null)]);
-        return owners.IsEmpty ? null : string.Join(", ", owners.Select(owner => $"field manager {owner.Manager}"));
+        var owners = FieldOwners.ManagersOf(live, $"metadata.annotations[{annotation}]");
+        return owners.IsEmpty ? null : string.Join(", ", owners.Select(owner => $"field manager {owner}"));
     }
 
     /// <summary>The record of the webhook counts only for the approval that it names.</summary>

@@ -35,7 +35,6 @@ public sealed class ClusterKind
         IProfiledKind,
         IRevertibleKind,
         IPreviewedKind,
-        IRecognizingKind,
         IMultiTenantKind,
         IPolicyOwnerKind
 {
@@ -59,8 +58,6 @@ public sealed class ClusterKind
     ];
 
     public override ReferenceField? Parent => null;
-
-    public override ImmutableArray<ReferenceField> OtherReferences => [];
 
     public override ScalePaths? Scale { get; } = new(".spec.brokers.replicas", ".status.replicas", ".status.selector");
 
@@ -254,7 +251,7 @@ public sealed class ClusterKind
             Spec = ((KafkaCluster)other).Spec,
         };
 
-    public bool Recognizes(string resourceName, KubeObject live) =>
+    internal override bool Recognizes(string resourceName, KubeObject live) =>
         SecretOwnership.HasOnlyGeneratedCa(resourceName, live);
 
     public ImmutableArray<Effect> PreviewUpdate(KubeObject live, KubeObject updated, ObservedState observed) =>
@@ -312,6 +309,4 @@ public sealed class ClusterKind
 
     /// <summary>Returns no effects, because the <see cref="Teardown"/> stops the nodes.</summary>
     protected override IEnumerable<Effect> PlanDeletion(KafkaCluster resource, ObservedState observed) => [];
-
-    protected override string? GuardedNameOf(KafkaCluster resource) => null;
 }

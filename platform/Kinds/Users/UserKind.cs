@@ -81,8 +81,6 @@ public sealed class UserKind : ServerObjectKind<KafkaUser>, ILocallyPlannedKind,
         && FindUserWithChangedAcls(change) is not null
         && CredentialTypes.FindChange(live, desired) is not null;
 
-    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
-
     public object? SelectView(Resource resource, ObservedState observed)
     {
         var user = (KafkaUser)resource;
@@ -204,8 +202,6 @@ public sealed class UserKind : ServerObjectKind<KafkaUser>, ILocallyPlannedKind,
     /// <summary>Returns what a worker revokes during the teardown, or that the user stays in Kafka.</summary>
     protected override IEnumerable<Effect> PlanDeletion(KafkaUser resource, ObservedState observed) =>
         [UserPlanning.PlanDeletion(resource, observed)];
-
-    protected override string? GuardedNameOf(KafkaUser resource) => resource.UserName;
 
     /// <summary>A new password replaces the old one, but a certificate keeps its access unless its name loses it.</summary>
     internal override bool IsRemovedBeforeRecreation(KubeObject live) => live.WasIssuedCertificate;

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
@@ -99,9 +98,7 @@ public sealed record LiveCa
                 : SecretText.ReadCertificates(trustSecret, CertificateSecrets.CertificateFile),
             IsTrustModifiedExternally =
                 trustSecret is not null
-                && !FieldOwners
-                    .Of(trustSecret, [new FieldDelta($"data[{CertificateSecrets.CertificateFile}]", null, null)])
-                    .IsEmpty,
+                && !FieldOwners.ManagersOf(trustSecret, $"data[{CertificateSecrets.CertificateFile}]").IsEmpty,
             TrustedSince = CertificateAnnotations.ReadTrustedSince(trustSecret),
             HandledRequests = keySecret?.Annotation(CertificateAnnotations.HandledRequests),
             KeyVersion = keySecret?.ResourceVersion ?? "",

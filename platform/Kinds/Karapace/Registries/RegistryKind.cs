@@ -54,8 +54,6 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHel
             .. KarapaceConfigRules.All,
         ];
 
-    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
-
     /// <summary>Holds the start of a registry, which would create its topic. A running registry is not held.</summary>
     public Hold? FindHold(Resource resource, Holds holds)
     {
