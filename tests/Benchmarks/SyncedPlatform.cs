@@ -95,8 +95,8 @@ internal sealed class SyncedPlatform(KubernetesHttpApi api, WatchCaches caches, 
     {
         var now = TimeProvider.System.GetUtcNow();
         return live.Key.Type.Kind == KafkaCluster.KindName
-            ? _status.WriteAsync(live, ClusterStatus.Of(live, observed, null, now), token)
-            : _status.WriteAsync(
+            ? _status.WriteIfUnchangedAsync(live, ClusterStatus.Of(live, observed, null, now), token)
+            : _status.WriteIfUnchangedAsync(
                 live,
                 TopicStatus.Of(
                     live,

@@ -26,7 +26,7 @@ public sealed class CaughtUpTests : IKafkaAdminProvider, IConnectApiProvider
     private readonly Dictionary<PartitionId, long> _positions = [];
     private readonly HashSet<string> _shortLived = [];
     private readonly SimulatedConnect _connect = new(ResourceKey.Parse("KafkaConnect/streaming/mover"), () => true);
-    private readonly MirrorProgressReader _reader;
+    private MirrorProgressReader _reader;
     private readonly JsonNode _manifest = JsonNode.Parse(
         """
         {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaMirror",
@@ -41,7 +41,7 @@ public sealed class CaughtUpTests : IKafkaAdminProvider, IConnectApiProvider
 
     public CaughtUpTests()
     {
-        _reader = new MirrorProgressReader(this, this, new SimulationEnvironment(new Random(1)).Clock);
+        _reader = CreateReader();
         Copy(Orders, 100);
     }
 
@@ -112,7 +112,7 @@ public sealed class CaughtUpTests : IKafkaAdminProvider, IConnectApiProvider
 
         _source.Partitions[Drafts] = new OffsetRange(0, 20);
         _source.Denied.Add(Drafts.Topic);
-        _reader.Remove("");
+        _reader = CreateReader();
         Assert.Equal(Unverified, await CheckAsync());
 
         _source.Partitions.Remove(Drafts);
@@ -133,7 +133,7 @@ public sealed class CaughtUpTests : IKafkaAdminProvider, IConnectApiProvider
 
         _now += TimeSpan.FromHours(1);
         _source.Partitions[Drafts] = new OffsetRange(0, 10);
-        _reader.Remove("");
+        _reader = CreateReader();
 
         Assert.Equal(reason, await CheckAsync());
     }
@@ -144,13 +144,13 @@ public sealed class CaughtUpTests : IKafkaAdminProvider, IConnectApiProvider
         Copy(Drafts, 10);
         await CheckAsync();
         _source.Denied.Add(Drafts.Topic);
-        _reader.Remove("");
+        _reader = CreateReader();
         await CheckAsync();
         _now += TimeSpan.FromHours(1);
         await CheckAsync();
 
         _source.Denied.Clear();
-        _reader.Remove("");
+        _reader = CreateReader();
 
         Assert.Equal(Copied, await CheckAsync());
     }
@@ -234,6 +234,9 @@ public sealed class CaughtUpTests : IKafkaAdminProvider, IConnectApiProvider
             )),
         ];
     }
+
+    /// <summary>A new reader remembers no earlier check.</summary>
+    private MirrorProgressReader CreateReader() => new(this, this, new SimulationEnvironment(new Random(1)).Clock);
 
     /// <summary>Returns the reason of <c>CaughtUp</c> after a check in which no partition may stay pending.</summary>
     private async Task<string> CheckAsync()

@@ -197,7 +197,7 @@ public sealed class BlockReporterTests : IAsyncLifetime, IDisposable
         var live = await GetLiveAsync();
         return await _services
             .GetRequiredService<StatusWriter>()
-            .WriteAsync(
+            .WriteIfUnchangedAsync(
                 live,
                 TopicStatus.Of(live, null, new Health.Ready(reason, "as desired"), _clock.GetUtcNow()),
                 default
