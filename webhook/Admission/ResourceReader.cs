@@ -62,6 +62,11 @@ internal static class ResourceReader
             },
         };
 
-    private static Violation SchemaViolation(string path, string detail) =>
-        new(RuleId, Severity.Deny, JsonFieldPath.Parse(path), FieldErrorType.Invalid, null, detail);
+    /// <param name="jsonPath">The path of a JsonException, such as <c>$.spec.volumes[0]['a.b']</c>.</param>
+    private static Violation SchemaViolation(string jsonPath, string detail)
+    {
+        // The path is only printed, so it needs no steps.
+        var path = FieldPath.Root.Field(jsonPath.TrimStart('$', '.').Replace("'", "", StringComparison.Ordinal));
+        return new Violation(RuleId, Severity.Deny, path, FieldErrorType.Invalid, null, detail);
+    }
 }
