@@ -7,7 +7,6 @@ internal static partial class Log
 {
     [LoggerMessage(
         EventId = 3001,
-        EventName = "ReviewDenied",
         Level = LogLevel.Information,
         Message = "Denied {Operation} of {ResourceKey} by rules {RuleIds} (dry run: {IsDryRun})"
     )]
@@ -21,7 +20,6 @@ internal static partial class Log
 
     [LoggerMessage(
         EventId = 3002,
-        EventName = "ReviewAllowed",
         Level = LogLevel.Debug,
         Message = "Allowed {Operation} of {ResourceKey} with warnings from rules {RuleIds} (dry run: {IsDryRun})"
     )]
@@ -35,7 +33,6 @@ internal static partial class Log
 
     [LoggerMessage(
         EventId = 3003,
-        EventName = "ReviewUnreadable",
         Level = LogLevel.Warning,
         Message = "Rejected an unreadable AdmissionReview with status {StatusCode}"
     )]
@@ -43,7 +40,6 @@ internal static partial class Log
 
     [LoggerMessage(
         EventId = 3004,
-        EventName = "ReviewFailed",
         Level = LogLevel.Error,
         Message = "Failed to process an AdmissionReview (error ID {ErrorId})"
     )]
@@ -51,7 +47,6 @@ internal static partial class Log
 
     [LoggerMessage(
         EventId = 3005,
-        EventName = "PreviewFailed",
         Level = LogLevel.Error,
         Message = "Failed to preview the effects of an update; validated it without a preview"
     )]
@@ -67,7 +62,6 @@ internal static partial class Log
 
     [LoggerMessage(
         EventId = 3007,
-        EventName = "AccessReviewFailed",
         Level = LogLevel.Warning,
         Message = "Denied a write of a worker's metadata, because the permissions of its user are unknown; "
             + "check that the webhook may create LocalSubjectAccessReviews"
@@ -76,7 +70,6 @@ internal static partial class Log
 
     [LoggerMessage(
         EventId = 3008,
-        EventName = "AuditWebhookNotRegistered",
         Level = LogLevel.Warning,
         Message = "Failed to register the webhook for the audit log, so admission events may be missing: {Reason}"
     )]
@@ -84,7 +77,6 @@ internal static partial class Log
 
     [LoggerMessage(
         EventId = 3010,
-        EventName = "CertificateLoaded",
         Level = LogLevel.Information,
         Message = "Loaded the certificate {Subject} with thumbprint {Thumbprint}, valid until {NotAfter}"
     )]
@@ -97,7 +89,6 @@ internal static partial class Log
 
     [LoggerMessage(
         EventId = 3011,
-        EventName = "CertificateKept",
         Level = LogLevel.Warning,
         Message = "Failed to update the serving certificate; keeping the current one, valid until {NotAfter}: {Reason}"
     )]
@@ -113,7 +104,6 @@ internal static partial class Log
 
     [LoggerMessage(
         EventId = 3013,
-        EventName = "NamespaceNotLabeled",
         Level = LogLevel.Warning,
         Message = "Failed to update the label that protects a namespace with retained volumes: {Problem}"
     )]
@@ -121,7 +111,6 @@ internal static partial class Log
 
     [LoggerMessage(
         EventId = 3020,
-        EventName = "Draining",
         Level = LogLevel.Information,
         Message = "Draining connections for {GraceSeconds} s before shutdown"
     )]
@@ -129,7 +118,6 @@ internal static partial class Log
 
     [LoggerMessage(
         EventId = 3021,
-        EventName = "WarmUpFailed",
         Level = LogLevel.Warning,
         Message = "Failed to precompile the rules; the first requests will be slow"
     )]
