@@ -4,11 +4,9 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Reconciler.Feedback;
 
 /// <summary>Builds links to pages of the console. Immutable.</summary>
-internal sealed class ConsoleLinks
+internal sealed class ConsoleLinks(string baseUrl)
 {
-    private readonly string _url;
-
-    private ConsoleLinks(string url) => _url = url.TrimEnd('/');
+    private readonly string _url = baseUrl.TrimEnd('/');
 
     /// <returns>Null if no URL is configured.</returns>
     public static ConsoleLinks? Of(string? url) => string.IsNullOrEmpty(url) ? null : new ConsoleLinks(url);

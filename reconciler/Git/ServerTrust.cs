@@ -10,12 +10,8 @@ namespace GitOpsKafka.Reconciler.Git;
 /// The CAs that are trusted for a Git server instead of the system's trust store. The server's certificate chain must
 /// have one of them. Revocation is not checked, because private CAs rarely publish it. Thread-safe.
 /// </summary>
-internal sealed class ServerTrust
+internal sealed class ServerTrust(X509Certificate2Collection trusted)
 {
-    private readonly X509Certificate2Collection _caCertificates;
-
-    private ServerTrust(X509Certificate2Collection caCertificates) => _caCertificates = caCertificates;
-
     /// <summary>Reads the CA certificates from a PEM file.</summary>
     /// <exception cref="DesiredSourceException">The file cannot be read or contains no certificate.</exception>
     public static ServerTrust Read(string caFile) =>
@@ -27,7 +23,7 @@ internal sealed class ServerTrust
     public static ServerTrust Parse(string pem, string location) =>
         Load(location, caCertificates => caCertificates.ImportFromPem(pem));
 
-    public SslClientAuthenticationOptions ToOptions() => TrustAnchors.CreateOptions(_caCertificates);
+    public SslClientAuthenticationOptions ToOptions() => TrustAnchors.CreateOptions(trusted);
 
     private static ServerTrust Load(string location, Action<X509Certificate2Collection> import)
     {

@@ -12,22 +12,19 @@ namespace GitOpsKafka.Reconciler.Rendering;
 /// and plugin configuration as rewritten from the scanned tree, so a difference between YAML parsers cannot hide a
 /// reference.
 /// </summary>
-internal sealed class KustomizeScan
+internal sealed class KustomizeScan(RenderJob job)
 {
     private static readonly string[] PluginFields = ["generators", "transformers", "validators"];
 
-    private readonly RenderJob _job;
     private readonly HashSet<string> _scanned = new(StringComparer.Ordinal);
     private readonly HashSet<string> _inProgress = new(StringComparer.Ordinal);
 
-    private KustomizeScan(RenderJob job) => _job = job;
-
     public static RenderJob Of(RepositoryEntry marker, GitSourceOptions options)
     {
-        var job = new RenderJob(RenderJob.Kustomize, marker, options);
-        job.Arguments.AddRange(["build", "./" + RenderJob.StagedPath(job.Folder.Path)]);
-        new KustomizeScan(job).ScanFolder(job.Folder, null);
-        return job;
+        var build = new RenderJob(RenderJob.Kustomize, marker, options);
+        build.Arguments.AddRange(["build", "./" + RenderJob.StagedPath(build.Folder.Path)]);
+        new KustomizeScan(build).ScanFolder(build.Folder, null);
+        return build;
     }
 
     /// <param name="pluginUser">
@@ -37,7 +34,7 @@ internal sealed class KustomizeScan
     {
         if (_inProgress.Contains(folder.Path) || _inProgress.Count > ManifestTree.MaxDepth)
         {
-            _job.Reject(
+            job.Reject(
                 folder,
                 GitRule.RenderFailed,
                 $"the kustomization includes itself, or has more than {ManifestTree.MaxDepth} levels of bases: "
@@ -47,12 +44,12 @@ internal sealed class KustomizeScan
         }
 
         // Plugin configurations resolve paths from the kustomization that uses them, so each use is scanned.
-        if (_job.IsFull || !_scanned.Add($"{folder.Path}\0{pluginUser?.Folder.Path ?? "/"}"))
+        if (job.IsFull || !_scanned.Add($"{folder.Path}\0{pluginUser?.Folder.Path ?? "/"}"))
             return;
         var names = RenderMarker.Kustomizations.Where(name => folder.Child(name) is not null).ToList();
         if (names.Count != 1)
         {
-            _job.Reject(
+            job.Reject(
                 folder,
                 GitRule.RenderFailed,
                 $"the folder is used as a kustomization and has {names.Count} kustomization files: "
@@ -71,7 +68,7 @@ internal sealed class KustomizeScan
         var lookup = PathLookup.Of(marker);
         if (lookup.Entry is not { Kind: EntryKind.File } content)
         {
-            _job.Reject(marker, GitRule.RenderForbidden, $"{lookup.Problem}: put the file itself here");
+            job.Reject(marker, GitRule.RenderForbidden, $"{lookup.Problem}: put the file itself here");
             return;
         }
 
@@ -79,7 +76,7 @@ internal sealed class KustomizeScan
             return;
         if (documents is not [ManifestNode.Map root, ..])
         {
-            _job.Reject(
+            job.Reject(
                 marker,
                 GitRule.RenderFailed,
                 "is empty or not a YAML object: list the manifests under resources"
@@ -87,7 +84,7 @@ internal sealed class KustomizeScan
             return;
         }
 
-        var file = new KustomizeFile(_job, content, marker.Parent!);
+        var file = new KustomizeFile(job, content, marker.Parent!);
         var isSupported = pluginUser is null
             ? file.CheckFields(root, KustomizeFields.Kustomization)
             : file.CheckFields(root, KustomizeFields.PluginFolder, "a folder of transformers may only list resources");
@@ -102,7 +99,7 @@ internal sealed class KustomizeScan
         root = Rewrite(root, "patchesStrategicMerge", patch => ScanStrategicPatch(file, patch));
         foreach (var field in PluginFields)
             root = Rewrite(root, field, plugin => ScanPluginReference(file, plugin));
-        _job.AddFile(RenderJob.StagedPath(marker.Path), content, root.ToFlowYaml());
+        job.AddFile(RenderJob.StagedPath(marker.Path), content, root.ToFlowYaml());
     }
 
     private void ScanResource(KustomizeFile file, ManifestNode.Scalar reference, KustomizeFile? pluginUser)
@@ -111,18 +108,18 @@ internal sealed class KustomizeScan
             return;
         if (entry.Kind == EntryKind.Folder)
         {
-            _job.IncludedFolders.Add(entry.Path);
+            job.IncludedFolders.Add(entry.Path);
             ScanFolder(entry, pluginUser);
         }
         else if (pluginUser is null)
         {
-            _job.AddFile(RenderJob.StagedPath(entry.Path), entry);
-            _job.Manifests.Add(entry);
+            job.AddFile(RenderJob.StagedPath(entry.Path), entry);
+            job.Manifests.Add(entry);
         }
         else if (Parse(entry) is { } plugins)
         {
             var text = ScanPlugins(pluginUser with { File = entry }, plugins);
-            _job.AddFile(RenderJob.StagedPath(entry.Path), entry, text);
+            job.AddFile(RenderJob.StagedPath(entry.Path), entry, text);
         }
     }
 
@@ -133,7 +130,7 @@ internal sealed class KustomizeScan
         foreach (var item in Objects(file, root, "openapi", "replacements"))
             file.AddFiles(item, "path");
         foreach (var patch in Objects(file, root, "patches", "patchesJson6902"))
-            _job.Manifests.AddRange(file.AddFiles(patch, "path"));
+            job.Manifests.AddRange(file.AddFiles(patch, "path"));
         foreach (var generator in Objects(file, root, "configMapGenerator"))
             ScanGenerator(file, generator, isSecret: false);
         foreach (var generator in Objects(file, root, "secretGenerator"))
@@ -145,11 +142,11 @@ internal sealed class KustomizeScan
         List<RepositoryEntry> environments = [.. file.AddFiles(generator, "env"), .. file.AddFiles(generator, "envs")];
         foreach (var source in generator.Field("files").Scalars())
             file.AddFile(source.Text.Split('=', 2)[^1], source);
-        if (!isSecret || _job.IsFull)
+        if (!isSecret || job.IsFull)
             return;
         var lines = environments.SelectMany(entry => Encoding.UTF8.GetString(entry.Read()).Split('\n'));
         var pairs = generator.Field("literals").Scalars().Select(literal => literal.Text).Concat(lines);
-        _job.Secrets.UnionWith(pairs.Select(pair => pair.Split('=', 2)[^1].Trim()));
+        job.Secrets.UnionWith(pairs.Select(pair => pair.Split('=', 2)[^1].Trim()));
     }
 
     private ManifestNode.Scalar ScanStrategicPatch(KustomizeFile file, ManifestNode.Scalar patch)
@@ -157,7 +154,7 @@ internal sealed class KustomizeScan
         if (IsInline(patch))
             return RewriteInline(file, patch, ToText);
         if (file.AddFile(patch.Text, patch) is { } entry)
-            _job.Manifests.Add(entry);
+            job.Manifests.Add(entry);
         return patch;
     }
 
@@ -193,7 +190,7 @@ internal sealed class KustomizeScan
 
             if (!file.CheckFields(plugin))
                 continue;
-            _job.Manifests.AddRange(file.AddFiles(plugin, "path"));
+            job.Manifests.AddRange(file.AddFiles(plugin, "path"));
             file.AddFiles(plugin, "targetFilePath");
             foreach (var replacement in Objects(file, plugin, "replacements"))
                 file.AddFiles(replacement, "path");
@@ -219,7 +216,7 @@ internal sealed class KustomizeScan
         var tree = YamlTree.Read(file.File.DisplayPath, Encoding.UTF8.GetBytes(padded));
         if (!tree.Errors.IsEmpty || !tree.Documents.All(document => document is ManifestNode.Map))
         {
-            _job.Reject(file.File, GitRule.RenderFailed, "must be a path or a valid inline YAML object", inline);
+            job.Reject(file.File, GitRule.RenderFailed, "must be a path or a valid inline YAML object", inline);
             return inline;
         }
 
@@ -231,7 +228,7 @@ internal sealed class KustomizeScan
     {
         var tree = RenderMarker.Parse(file);
         foreach (var error in tree.Errors)
-            _job.Reject(error);
+            job.Reject(error);
         return tree.Errors.IsEmpty ? tree.Documents : null;
     }
 
