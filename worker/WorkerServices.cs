@@ -27,8 +27,9 @@ public static class WorkerServices
         services.AddChangeHandling(configuration);
         services.AddExporters();
         services.AddSingleton<ChangeConsumer>();
-        services.AddEventPump(configuration.GetSection("Pump"), CreateDeliveryHandler);
-        return services;
+        return services.AddEventPump(configuration.GetSection("Pump"), provider =>
+            provider.GetRequiredService<ChangeConsumer>().ConsumeAsync
+        );
     }
 
     /// <summary>Adds the controllers and their loops, without the consumer that delivers changes to them.</summary>
@@ -59,8 +60,13 @@ public static class WorkerServices
     )
     {
         services
+            .AddOptionsWithValidateOnStart<SetupOptions>()
+            .Bind(configuration.GetSection(SetupOptions.Section))
+            .ValidateDataAnnotations();
+        services
             .AddWorker(configuration)
-            .AddSetup(configuration)
+            .AddSingleton<InstallationSetup>()
+            .AddHostedService<SetupLoop>()
             .AddAuditCheckpoints(configuration, checkpointNamespace)
             .AddHostedService(CreateFallback)
             .AddHostedService<FullSpoolSignal>()
@@ -74,7 +80,4 @@ public static class WorkerServices
             provider,
             provider.GetRequiredService<IOptions<PumpOptions>>().Value.GroupId
         );
-
-    private static Func<ChangeDelivery, CancellationToken, Task> CreateDeliveryHandler(IServiceProvider provider) =>
-        provider.GetRequiredService<ChangeConsumer>().ConsumeAsync;
 }
