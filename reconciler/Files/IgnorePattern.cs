@@ -120,13 +120,13 @@ internal sealed class IgnorePattern(string[] segments, int depth, bool matchesFo
 
     private static int MatchRange(ReadOnlySpan<char> pattern, char character)
     {
-        var isNegated = pattern is ['[', '!' or '^', ..];
-        var first = isNegated ? 2 : 1;
+        var isComplement = pattern is ['[', '!' or '^', ..];
+        var first = isComplement ? 2 : 1;
         var isListed = false;
         for (var at = first; at < pattern.Length; at++)
         {
             if (pattern[at] == ']' && at > first)
-                return isListed != isNegated ? at + 1 : 0;
+                return isListed != isComplement ? at + 1 : 0;
             if (pattern[at] == '\\' && at + 1 < pattern.Length)
                 at++;
             var low = pattern[at];
