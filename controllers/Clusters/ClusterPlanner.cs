@@ -1,23 +1,22 @@
 using GitOpsKafka.Controllers.Clusters.Scaling;
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Controllers.Clusters;
 
 /// <summary>Observes a cluster and plans the remaining change. Thread-safe.</summary>
-internal sealed class ClusterPlanner(ClusterReader observer, TrafficHistory traffic)
+internal sealed class ClusterPlanner(ClusterReader observer, TrafficHistory traffic, WorkerImageReader images)
 {
     public async Task<ClusterSnapshot> ObserveAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         var key = run.Desired.Manifest.Key;
-        var snapshot = CreateSnapshot(
-            run,
-            await observer.ObserveWithOperationsAsync(
-                key,
-                run.LastSnapshot?.Observed.Find(key) ?? run.Resource.Live,
-                cancellationToken
-            )
+        var observed = await observer.ObserveWithOperationsAsync(
+            key,
+            run.LastSnapshot?.Observed.Find(key) ?? run.Resource.Live,
+            cancellationToken
         );
+        var snapshot = CreateSnapshot(run, await images.AddToAsync(observed, cancellationToken));
         var moves = snapshot.FindEffect<ClusterEffect.MovePartitions>();
         // A run may outlast a rebalance request by days. The next request must measure the write rates again.
         if (moves is not { Scaling: null, Request.IsRebalance: true })

@@ -18,6 +18,7 @@ namespace GitOpsKafka.Controllers.Connect;
 internal sealed class ConnectController(
     IEnumerable<IMountCleaner> cleaners,
     ConnectObjectReader observer,
+    WorkerImageReader images,
     ObjectWriter writer,
     IConnectApiProvider connects,
     LogLevelRecorder logLevels,
@@ -35,6 +36,7 @@ internal sealed class ConnectController(
         var hasDownloads = connect.Spec.Plugins.Count > 0 || connect.Spec.Metrics is { JmxExporter: true };
         var includesPods = hasDownloads || connect.Spec.Logging is not null || run.Requests<SetLogLevels>();
         var observed = await observer.ObserveConnectAsync(connect, includesPods, cancellationToken);
+        observed = await images.AddToAsync(observed, cancellationToken);
         if (UnmanagedResources.IsSuperseded(run.Desired, observed))
             return new StepResult.Done(new Outcome.Superseded(0));
         var change = run.Plan(observed);

@@ -2,7 +2,6 @@ using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Status;
@@ -135,12 +134,9 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
                 $"{write.Describe()} {string.Join(' ', (write as Effect.ApplyObject)?.Deltas ?? [])}"
             )
         );
-        if (_lastWrites != previous)
-            return null;
-        // The planner does not know that the worker has no other image than the unavailable one.
-        return writes.All(DownloadImage.IsOnlyChangeOf)
-            ? "the pods to pull the image of the worker"
-            : $"another controller or webhook to stop reverting these writes: {VerifiedWriter.Describe(writes)}";
+        return _lastWrites == previous
+            ? $"another controller or webhook to stop reverting these writes: {VerifiedWriter.Describe(writes)}"
+            : null;
     }
 
     /// <summary>

@@ -1,5 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
@@ -46,6 +48,17 @@ internal sealed class WorkerImageReader(
 
         _cached = new CachedImage(image, time.GetTimestamp());
         return image;
+    }
+
+    /// <summary>
+    /// Adds the image if pods cannot pull theirs. A plan without it would repeat a write that changes nothing, and that
+    /// write would precede all other work.
+    /// </summary>
+    public async Task<ObservedState> AddToAsync(ObservedState observed, CancellationToken cancellationToken)
+    {
+        if (!DownloadImage.NeedsWorkerImage(observed))
+            return observed;
+        return observed with { WorkerImageName = (await ReadAsync(cancellationToken))?.Name };
     }
 
     private static WorkerImage? ImageOf(KubeObject statefulSet)

@@ -45,6 +45,9 @@ public sealed record ObservedState(
     /// <summary>What users have approved. Only full plans use it.</summary>
     public Consent Consent { get; init; } = Consent.None;
 
+    /// <summary>The image that a worker gives to download containers; null if unknown. Only workers read it.</summary>
+    public string? WorkerImageName { get; init; }
+
     /// <summary>Returns the live object, or null if it does not exist.</summary>
     /// <exception cref="InvalidOperationException">
     /// The type was not observed. This is a bug in the caller, and it never means that the object is absent.
@@ -134,6 +137,7 @@ public sealed record ObservedState(
         && ReferenceEquals(Others, other.Others)
         && Head == other.Head
         && ReferenceEquals(Consent, other.Consent)
+        && WorkerImageName == other.WorkerImageName
         && Objects.Count == other.Objects.Count
         && Objects.All(type =>
             other.Objects.TryGetValue(type.Key, out var objects) && ReferenceEquals(objects, type.Value)

@@ -25,9 +25,9 @@ public static class DownloadImage
     public static bool IsUnresolved(KubeObject desired) =>
         ContainerOf(TemplateOf(desired)).Text("image") == DownloadContainer.UnresolvedImage;
 
-    /// <summary>Returns whether the effect changes nothing but the image.</summary>
-    public static bool IsOnlyChangeOf(Effect effect) =>
-        effect is Effect.ApplyObject { Deltas.IsEmpty: false } write && write.Deltas.All(IsOfImage);
+    /// <summary>Returns whether a plan depends on <see cref="ObservedState.WorkerImageName"/>.</summary>
+    public static bool NeedsWorkerImage(ObservedState observed) =>
+        observed.OfType(ResourceType.StatefulSets).Values.Any(live => IsUnavailable(live, observed));
 
     /// <summary>Returns a copy of a StatefulSet whose download container has the image.</summary>
     public static KubeObject Set(KubeObject statefulSet, string image)
@@ -69,10 +69,11 @@ public static class DownloadImage
     /// <summary>
     /// Returns whether a pod cannot pull the image of the template, and no pod has started it. The failure of an
     /// outdated pod does not count, because the template may have gained the pull Secret that this pod lacks.
+    /// Neither does the worker's own image, because no write could replace it.
     /// </summary>
     internal static bool IsUnavailable(KubeObject live, ObservedState observed)
     {
-        if (ImageOf(TemplateOf(live)) is not { } image)
+        if (ImageOf(TemplateOf(live)) is not { } image || image == observed.WorkerImageName)
             return false;
         var downloads = (
             from pod in StatefulSetMembers.PodsOf(live).Select(observed.FindIfObserved).OfType<KubeObject>()

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Tests.Support;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
@@ -66,6 +67,35 @@ public sealed class DownloadImageTests
             await cluster.AssertConvergesAsync();
 
             Assert.Equal([Installed], ImagesOfBrokers(cluster));
+        });
+
+    [Fact]
+    public void Pool_that_cannot_pull_the_image_of_the_worker_can_be_removed() =>
+        RunAfterUpgrade(async cluster =>
+        {
+            const string Pool = """
+                , brokerPools: [{name: fast, firstId: 100, replicas: 1,
+                  storage: {reclaimPolicy: Delete, volumes: [{id: 0, size: 10Gi}]} }]
+                """;
+            const string Statuses = """
+                [{"name": "gitopskafka-download", "state": {"waiting": {"reason": "ImagePullBackOff"}}}]
+                """;
+            static bool IsInPool(KubeObject pod) => pod.Key.Name.Contains("fast", StringComparison.Ordinal);
+            cluster.Platform.Environment.Nodes.StartOnly(pod => !IsInPool(pod));
+            await cluster.PushAsync(Spec() + Pool);
+            await cluster.WaitUntilAsync(() => cluster.All(ResourceType.Pods).Any(IsInPool));
+            await cluster.WaitAsync(minutes: 1);
+            var stuck = cluster.All(ResourceType.Pods).Single(IsInPool);
+            cluster.Kubernetes.Verbs.UpdateAsController(stuck.Key, "kubelet", "status", json =>
+                json["status"]!["initContainerStatuses"] = JsonNode.Parse(Statuses)
+            );
+            await cluster.WaitAsync(minutes: 1);
+
+            await cluster.PushAsync(Spec());
+
+            await cluster.WaitUntilAsync(() =>
+                cluster.NamesOf(ResourceType.StatefulSets, "fast").Length == 0 && cluster.Live.IsConditionTrue("Ready")
+            );
         });
 
     private static void RunAfterUpgrade(Func<OperatedCluster, Task> scenario) =>

@@ -46,7 +46,18 @@ public sealed class DownloadImageTests
         var difference = Compare(observed.With(Pod(0, revision, first)).With(Pod(1, "new", second)));
 
         Assert.Equal(isReplaced, DownloadImage.IsUnresolved(difference.Desired));
-        Assert.Equal(isReplaced, DownloadImage.IsOnlyChangeOf(difference.ToEffect()));
+        Assert.Equal(isReplaced, difference.MustApply);
+    }
+
+    [Theory]
+    [InlineData(Kept, false)]
+    [InlineData("gitopskafka:2", true)]
+    public void Unavailable_image_is_written_only_if_the_worker_has_another_one(string workerImage, bool isWritten)
+    {
+        var observed = ObservedState.Unknown.With(StatefulSet(Kept, Kept)).With(Pod(0, "new", Failing));
+
+        Assert.True(DownloadImage.NeedsWorkerImage(observed));
+        Assert.Equal(isWritten, Compare(observed with { WorkerImageName = workerImage }).MustApply);
     }
 
     [Fact]
