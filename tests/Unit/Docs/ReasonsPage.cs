@@ -260,11 +260,9 @@ internal static class ReasonsPage
         ["RegistryBehind", "The schema is registered, but the queried registry pod has not read it yet.", "Wait."],
         [
             "RegistryUnreachable",
-            "A request to the registry failed with a temporary error, a referenced schema is not registered "
-                + "yet, or the admin user cannot access the subject. After two failed checks of a registry, `Ready` "
-                + "of its Schemas is `Unknown`.",
-            "Follow the message. Check the pods of the registry, the referenced Schema or the permissions of "
-                + "the admin user.",
+            "A request to the registry failed with a temporary error, or the admin user cannot access the subject. "
+                + "After two failed checks of a registry, `Ready` of its Schemas is `Unknown`.",
+            "Follow the message. Check the pods of the registry or the permissions of the admin user.",
         ],
         [
             "ReplicasBehind",
@@ -954,7 +952,7 @@ internal static class ReasonsPage
         [
             "ResizeFailed",
             "Kubernetes did not change the CPU of a node in place, so the worker restarts that node.",
-            "If no machine or quota has room for the CPU, revert the commit. "
+            "If no machine has room for the CPU, revert the commit. "
                 + "See [Change the CPU](../guides/clusters.md#change-the-cpu).",
         ],
         ["PublishTrust", "The worker published the trusted CA certificates.", "None."],
