@@ -18,6 +18,7 @@ namespace GitOpsKafka.Controllers.Connect;
 internal sealed class ConnectController(
     IEnumerable<IMountCleaner> cleaners,
     UncachedObserver observer,
+    WorkerImageReader images,
     ObjectWriter writer,
     IConnectApiProvider connects,
     LogLevelRecorder logLevels,
@@ -41,6 +42,7 @@ internal sealed class ConnectController(
             ConnectRenderer.SelectorOf(connect.Key),
             cancellationToken
         );
+        observed = await images.AddToAsync(observed, cancellationToken);
         if (UnmanagedResources.IsSuperseded(run.Desired, observed))
             return new StepResult.Done(new Outcome.Superseded(0));
         var change = run.Plan(observed);
