@@ -925,6 +925,34 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
+              lastApplied:
+                description: The origin of the last applied manifest. An unknown value is empty.
+                type: object
+                properties:
+                  branch:
+                    description: The branch or tag of the repository.
+                    type: string
+                  changeId:
+                    description: The ID of the change that last wrote the resource.
+                    type: string
+                  changedIn:
+                    description: The commit that last changed the manifest. It can be older than status.commit.
+                    type: string
+                  file:
+                    description: The path of the manifest in the repository. For a rendered resource, its kustomization or chart.
+                    type: string
+                  fileCommit:
+                    description: A commit that has the manifest in that file.
+                    type: string
+                  manifestHash:
+                    description: The hash of the manifest.
+                    type: string
+                  repository:
+                    description: The URL of the repository, if it is on a Git host.
+                    type: string
+                  source:
+                    description: The label of the source that has applied the manifest. Empty outside Git.
+                    type: string
               lockoutCheck:
                 description: The default of spec.lockoutCheck for this cluster.
                 type: boolean
@@ -937,6 +965,25 @@ spec:
                 type: array
                 items:
                   type: string
+                x-kubernetes-list-type: atomic
+              quotas:
+                description: The entries of spec.quotas that the worker has set and not yet removed.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    clientId:
+                      description: The client ID of the entry in spec.quotas.
+                      type: string
+                    ip:
+                      description: The IP address of the entry in spec.quotas.
+                      type: string
+                    state:
+                      description: A hash of the limits that Kafka has confirmed, or pending.
+                      type: string
+                    user:
+                      description: The user of the entry in spec.quotas.
+                      type: string
                 x-kubernetes-list-type: atomic
               removal:
                 description: The state of a deletion that is delayed or blocked.

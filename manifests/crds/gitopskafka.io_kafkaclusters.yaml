@@ -3429,6 +3429,9 @@ spec:
               accepted:
                 description: An opaque record of the version that has passed the worker's checks of rules and policies.
                 type: string
+              appliedDefaults:
+                description: "Only for a resource of the installation: the hash of the configuration from which it was last applied."
+                type: string
               approval:
                 description: The approval that a change of this resource waits for.
                 type: object
@@ -3669,8 +3672,23 @@ spec:
               hasStarted:
                 description: True if all brokers have been ready at the same time. Until then, new topics wait for them.
                 type: boolean
+              hostAddresses:
+                description: The addresses of the Kubernetes nodes that run brokers. Set only if a listener uses node ports.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    addresses:
+                      description: The first address of each type, such as ExternalIP. Absent if the Kubernetes node has none.
+                      type: object
+                      additionalProperties:
+                        type: string
+                    podUid:
+                      description: UID of the broker's pod.
+                      type: string
+                x-kubernetes-list-type: atomic
               internalPrincipals:
-                description: The phase of spec.isolateInternalPrincipals. Absent if the internal principals are isolated.
+                description: The phase of spec.isolateInternalPrincipals. It is Isolated once all nodes use the isolated names.
                 type: string
                 enum:
                 - Shared
@@ -3694,6 +3712,34 @@ spec:
                       type: integer
                       format: int32
                 x-kubernetes-list-type: atomic
+              lastApplied:
+                description: The origin of the last applied manifest. An unknown value is empty.
+                type: object
+                properties:
+                  branch:
+                    description: The branch or tag of the repository.
+                    type: string
+                  changeId:
+                    description: The ID of the change that last wrote the resource.
+                    type: string
+                  changedIn:
+                    description: The commit that last changed the manifest. It can be older than status.commit.
+                    type: string
+                  file:
+                    description: The path of the manifest in the repository. For a rendered resource, its kustomization or chart.
+                    type: string
+                  fileCommit:
+                    description: A commit that has the manifest in that file.
+                    type: string
+                  manifestHash:
+                    description: The hash of the manifest.
+                    type: string
+                  repository:
+                    description: The URL of the repository, if it is on a Git host.
+                    type: string
+                  source:
+                    description: The label of the source that has applied the manifest. Empty outside Git.
+                    type: string
               listeners:
                 description: Bootstrap addresses of each listener.
                 type: array
@@ -3714,6 +3760,12 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - name
+              logLevelsPending:
+                description: The pods that have not confirmed a change of their log levels yet.
+                type: array
+                items:
+                  type: string
+                x-kubernetes-list-type: atomic
               metadataVersion:
                 description: Metadata version, such as 4.2-IV1, or the inter-broker protocol version in ZooKeeper mode. The cluster cannot be downgraded below this version. A release without a catalog is shown as a level, such as 31.
                 type: string
@@ -3777,10 +3829,52 @@ spec:
                 description: The metadata.generation that this status is based on.
                 type: integer
                 format: int64
+              offlineVolumes:
+                description: The volumes with growth whose log directory is offline. Each of them is expanded only once.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    capacity:
+                      description: The capacity with which the volume went offline.
+                      anyOf:
+                      - type: integer
+                      - type: string
+                      maxLength: 32
+                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                      x-kubernetes-int-or-string: true
+                    pvc:
+                      description: The name of the PVC.
+                      type: string
+                  required:
+                  - capacity
+                  - pvc
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - pvc
               quorumVersion:
                 description: KRaft protocol version (kraft.version). With version 1 or later, controllers can be added and removed.
                 type: integer
                 format: int32
+              quotas:
+                description: The entries of spec.quotas that the worker has set and not yet removed.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    clientId:
+                      description: The client ID of the entry in spec.quotas.
+                      type: string
+                    ip:
+                      description: The IP address of the entry in spec.quotas.
+                      type: string
+                    state:
+                      description: A hash of the limits that Kafka has confirmed, or pending.
+                      type: string
+                    user:
+                      description: The user of the entry in spec.quotas.
+                      type: string
+                x-kubernetes-list-type: atomic
               readyBrokers:
                 description: Number of desired brokers that are ready.
                 type: integer
@@ -3836,6 +3930,24 @@ spec:
                 description: Current number of the brokers in spec.brokers. Used by the scale subresource.
                 type: integer
                 format: int32
+              scaling:
+                description: The addition or removal of brokers. Absent once the partitions have been reassigned.
+                type: object
+                properties:
+                  all:
+                    description: IDs of the brokers that have existed or have been desired at any time since then.
+                    type: array
+                    items:
+                      type: integer
+                      format: int32
+                    x-kubernetes-list-type: atomic
+                  kept:
+                    description: IDs of the brokers that have been desired ever since the data was last fully placed.
+                    type: array
+                    items:
+                      type: integer
+                      format: int32
+                    x-kubernetes-list-type: atomic
               security:
                 description: The change of internalTls or authorization. Absent if none is in progress.
                 type: object

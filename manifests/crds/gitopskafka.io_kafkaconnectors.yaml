@@ -322,6 +322,34 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
+              lastApplied:
+                description: The origin of the last applied manifest. An unknown value is empty.
+                type: object
+                properties:
+                  branch:
+                    description: The branch or tag of the repository.
+                    type: string
+                  changeId:
+                    description: The ID of the change that last wrote the resource.
+                    type: string
+                  changedIn:
+                    description: The commit that last changed the manifest. It can be older than status.commit.
+                    type: string
+                  file:
+                    description: The path of the manifest in the repository. For a rendered resource, its kustomization or chart.
+                    type: string
+                  fileCommit:
+                    description: A commit that has the manifest in that file.
+                    type: string
+                  manifestHash:
+                    description: The hash of the manifest.
+                    type: string
+                  repository:
+                    description: The URL of the repository, if it is on a Git host.
+                    type: string
+                  source:
+                    description: The label of the source that has applied the manifest. Empty outside Git.
+                    type: string
               observedGeneration:
                 description: The metadata.generation that this status is based on.
                 type: integer

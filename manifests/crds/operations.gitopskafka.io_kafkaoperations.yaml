@@ -196,5 +196,8 @@ spec:
           history:
             description: The revoked credentials of a user, as JSON. Only the type user-history has it.
             type: string
+          canceledBy:
+            description: The user who has canceled the operation. The webhook sets it.
+            type: string
         required:
         - spec

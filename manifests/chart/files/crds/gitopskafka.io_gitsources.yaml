@@ -288,6 +288,9 @@ spec:
               appliedCommit:
                 description: The latest commit that was applied completely, with no change pending or blocked.
                 type: string
+              appliedDefaults:
+                description: "Only for a resource of the installation: the hash of the configuration from which it was last applied."
+                type: string
               approval:
                 description: The approval that a change of this resource waits for.
                 type: object
@@ -426,6 +429,34 @@ spec:
               head:
                 description: The latest commit that was fetched.
                 type: string
+              lastApplied:
+                description: The origin of the last applied manifest. An unknown value is empty.
+                type: object
+                properties:
+                  branch:
+                    description: The branch or tag of the repository.
+                    type: string
+                  changeId:
+                    description: The ID of the change that last wrote the resource.
+                    type: string
+                  changedIn:
+                    description: The commit that last changed the manifest. It can be older than status.commit.
+                    type: string
+                  file:
+                    description: The path of the manifest in the repository. For a rendered resource, its kustomization or chart.
+                    type: string
+                  fileCommit:
+                    description: A commit that has the manifest in that file.
+                    type: string
+                  manifestHash:
+                    description: The hash of the manifest.
+                    type: string
+                  repository:
+                    description: The URL of the repository, if it is on a Git host.
+                    type: string
+                  source:
+                    description: The label of the source that has applied the manifest. Empty outside Git.
+                    type: string
               lastHandledRequest:
                 description: The result of the last request to reconcile this source immediately.
                 type: object
