@@ -56,18 +56,13 @@ internal sealed class AuditVerifyCommand(Command command, CliServices services, 
         var evidence = await _checkpoint.ReadAsync(auditLog, cancellationToken);
         var console = services.Console;
         var now = services.Time.GetUtcNow();
-        AuditLogReport report;
-        CheckpointResult? checkpoint = null;
-        if (evidence is null)
-            report = await AuditLogVerification.VerifyAsync(auditLog.Source, savedHeads, cancellationToken);
-        else
-            (report, checkpoint) = await CheckpointVerification.VerifyAsync(
-                auditLog.Source,
-                savedHeads,
-                evidence,
-                now,
-                cancellationToken
-            );
+        var (report, checkpoint) = await CheckpointVerification.VerifyAsync(
+            auditLog.Source,
+            savedHeads,
+            evidence,
+            now,
+            cancellationToken
+        );
 
         var anchor = AuditLogAnchor.Of(report, checkpoint?.Heads ?? [], savedHeads);
         var document = VerificationDocument.Of(report, anchor, checkpoint);

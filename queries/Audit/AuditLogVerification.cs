@@ -7,15 +7,9 @@ public static class AuditLogVerification
 {
     /// <summary>Verifies a snapshot of the log. A duplicate event makes it read the log more than once.</summary>
     /// <param name="savedHeads">The heads of an earlier report, which the chains must still contain.</param>
-    /// <exception cref="AuditLogException">The log cannot be read.</exception>
-    public static Task<AuditLogReport> VerifyAsync(
-        IAuditLogSource auditLog,
-        IReadOnlyCollection<ChainHead> savedHeads,
-        CancellationToken cancellationToken
-    ) => VerifyAsync(auditLog, savedHeads, observe: null, cancellationToken);
-
     /// <param name="observe">Receives each record of each read.</param>
-    internal static async Task<AuditLogReport> VerifyAsync(
+    /// <exception cref="AuditLogException">The log cannot be read.</exception>
+    public static async Task<AuditLogReport> VerifyAsync(
         IAuditLogSource auditLog,
         IReadOnlyCollection<ChainHead> savedHeads,
         Action<AuditLogRecord>? observe,

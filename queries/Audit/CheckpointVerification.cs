@@ -11,19 +11,22 @@ public static class CheckpointVerification
     /// unavailable checkpoint is a finding only if keys are pinned, because the caller then expects a checkpoint.
     /// </summary>
     /// <param name="savedHeads">The heads of an earlier report, which the chains must also contain.</param>
+    /// <param name="evidence">Null to verify only the log, in which case the result has no checkpoint.</param>
     /// <exception cref="AuditLogException">The log cannot be read.</exception>
-    public static async Task<(AuditLogReport Report, CheckpointResult Checkpoint)> VerifyAsync(
+    public static async Task<(AuditLogReport Report, CheckpointResult? Checkpoint)> VerifyAsync(
         IAuditLogSource auditLog,
         IReadOnlyCollection<ChainHead> savedHeads,
-        CheckpointEvidence evidence,
+        CheckpointEvidence? evidence,
         DateTimeOffset now,
         CancellationToken cancellationToken
     )
     {
+        if (evidence is null)
+            return (await AuditLogVerification.VerifyAsync(auditLog, savedHeads, null, cancellationToken), null);
         var (checkpoint, result) = Open(evidence);
         if (checkpoint is null)
         {
-            var plain = await AuditLogVerification.VerifyAsync(auditLog, savedHeads, cancellationToken);
+            var plain = await AuditLogVerification.VerifyAsync(auditLog, savedHeads, null, cancellationToken);
             if (result.Status == CheckpointResult.Unavailable && evidence.PinnedKeys is null)
                 return (plain, result);
             var finding = new AuditLogFinding.InvalidCheckpoint(result.Reason!);

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History.Feed;
 using Microsoft.Extensions.Logging;
@@ -105,12 +104,7 @@ internal sealed class BackgroundVerifier(
         CancellationToken cancellationToken
     )
     {
-        AuditLogReport report;
-        CheckpointResult? checkpoint = null;
-        if (evidence is null)
-            report = await AuditLogVerification.VerifyAsync(log, [], cancellationToken);
-        else
-            (report, checkpoint) = await CheckpointVerification.VerifyAsync(log, [], evidence, now, cancellationToken);
+        var (report, checkpoint) = await CheckpointVerification.VerifyAsync(log, [], evidence, now, cancellationToken);
 
         var kept = report.Findings.OrderByDescending(finding => finding.IsTampering).Take(MaxFindings);
         var omitted = Math.Max(0, report.Findings.Length - MaxFindings);

@@ -281,7 +281,7 @@ public sealed partial class LeakTests : IAsyncLifetime
     /// <summary>Publishes the result of verifying some records, as the background verification does.</summary>
     private async Task VerifyAsync(IEnumerable<AuditLogRecord> records)
     {
-        var report = await AuditLogVerification.VerifyAsync(new AuditLogSourceFake([.. records]), [], default);
+        var report = await AuditLogVerification.VerifyAsync(new AuditLogSourceFake([.. records]), [], null, default);
         var now = _console.Time.GetUtcNow();
         _console.Get<VerificationMonitor>().State = new VerificationState { Result = new(report, 0, null, now, now) };
     }
