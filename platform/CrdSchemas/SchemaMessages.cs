@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
-using System.Text.Encodings.Web;
 using System.Text.Json;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.CrdSchemas;
 
@@ -13,11 +13,6 @@ internal static class SchemaMessages
 
     /// <summary>Values are truncated to this length, because they may be misplaced secrets or megabytes long.</summary>
     private const int MaxShownLength = 64;
-
-    private static readonly JsonSerializerOptions SerializerOptions = new()
-    {
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
 
     /// <summary>Describes the values that a node accepts, such as <c>an integer from 1 to 10000</c>.</summary>
     public static string Expected(SchemaNode node) =>
@@ -50,7 +45,8 @@ internal static class SchemaMessages
             _ => Truncate(value.GetRawText()),
         };
 
-    public static string Quote(string text) => JsonSerializer.Serialize(Truncate(RedactUrl(text)), SerializerOptions);
+    public static string Quote(string text) =>
+        JsonSerializer.Serialize(Truncate(RedactUrl(text)), ResourceJson.RelaxedEscaping);
 
     /// <summary>Returns <c>one of Retain, Delete</c>, or the value itself if there is only one.</summary>
     public static string OneOf(ImmutableArray<string> values) =>

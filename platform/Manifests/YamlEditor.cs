@@ -1,7 +1,7 @@
 using System.Buffers;
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Resources;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 using YamlDotNet.RepresentationModel;
@@ -19,11 +19,6 @@ public static class YamlEditor
 
     /// <summary>The characters that can end a plain scalar inside a flow collection.</summary>
     private static readonly SearchValues<char> FlowIndicators = SearchValues.Create(",[]{}:?");
-
-    private static readonly JsonSerializerOptions Inline = new()
-    {
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
 
     /// <summary>
     /// Returns the documents of a file with every scalar as text, or null if the file is not valid YAML.
@@ -220,7 +215,7 @@ public static class YamlEditor
     private static bool IsJson(string text) => text.AsSpan().TrimStart().StartsWith('{');
 
     /// <summary>JSON is valid both in a JSON file and in a flow collection of YAML.</summary>
-    private static string ToInline(JsonNode? value) => value!.ToJsonString(Inline);
+    private static string ToInline(JsonNode? value) => value!.ToJsonString(ResourceJson.RelaxedEscaping);
 
     private static JsonNode? Merge(JsonNode? target, JsonNode? patch)
     {

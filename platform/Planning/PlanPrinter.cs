@@ -1,7 +1,7 @@
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Planning.Outlines;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -18,11 +18,6 @@ public static class PlanPrinter
 
     /// <summary>Leaves room for one entry of a list, such as an ACL with all its operations.</summary>
     private const int MaxObjectLength = 320;
-
-    private static readonly JsonSerializerOptions RelaxedEscaping = new()
-    {
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
 
     /// <summary>
     /// Returns the blocks, separated by empty lines and without a summary. An empty plan has no lines.
@@ -190,7 +185,9 @@ public static class PlanPrinter
     private static string ToReadableJson(JsonElement value)
     {
         var json = value.GetRawText();
-        return json.Contains(@"\u", StringComparison.Ordinal) ? JsonSerializer.Serialize(value, RelaxedEscaping) : json;
+        return json.Contains(@"\u", StringComparison.Ordinal)
+            ? JsonSerializer.Serialize(value, ResourceJson.RelaxedEscaping)
+            : json;
     }
 
     private static string Truncate(string json, int maxLength) =>

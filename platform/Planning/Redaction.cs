@@ -1,4 +1,3 @@
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Resources;
@@ -12,11 +11,6 @@ public static class Redaction
     private const string Placeholder = "<redacted>";
 
     private static readonly JsonElement PlaceholderJson = JsonSerializer.SerializeToElement(Placeholder);
-
-    private static readonly JsonSerializerOptions RelaxedEscaping = new()
-    {
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
 
     /// <summary>The annotations that repeat the whole spec as one string.</summary>
     private static readonly string[] SpecAnnotations =
@@ -43,7 +37,7 @@ public static class Redaction
     /// references such as <c>${secrets:db:password}</c> stay, because they reveal nothing.
     /// </summary>
     public static JsonElement OfManifest(JsonElement manifest) =>
-        JsonSerializer.SerializeToElement(RedactField("", manifest, isFreeForm: false), RelaxedEscaping);
+        JsonSerializer.SerializeToElement(RedactField("", manifest, isFreeForm: false), ResourceJson.RelaxedEscaping);
 
     /// <param name="name">The name that decides whether the value may be a secret.</param>
     /// <param name="isFreeForm">Whether the field is a part of Helm values, which have no schema.</param>
@@ -116,7 +110,7 @@ public static class Redaction
                 PlaceholderJson,
             { ValueKind: JsonValueKind.Object or JsonValueKind.Array } composite
                 when JsonSerializer.SerializeToNode(composite) is { } copy && RedactVariables(copy) =>
-                JsonSerializer.SerializeToElement(copy, RelaxedEscaping),
+                JsonSerializer.SerializeToElement(copy, ResourceJson.RelaxedEscaping),
             _ => value,
         };
 

@@ -1,3 +1,4 @@
+using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Objects;
@@ -11,10 +12,15 @@ public static class ResourceJson
 {
     public static JsonSerializerOptions Options { get; } = CreateOptions();
 
+    /// <summary>Options that keep quotes and non-ASCII letters readable, for text that is not embedded in HTML.</summary>
+    public static JsonSerializerOptions RelaxedEscaping { get; } =
+        new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
     /// <summary>
     /// Options that reject null in a non-nullable field, because the rules rely on such fields not being null.
     /// </summary>
-    private static JsonSerializerOptions NonNullableOptions { get; } = CreateNonNullableOptions();
+    private static JsonSerializerOptions NonNullableOptions { get; } =
+        new(Options) { RespectNullableAnnotations = true };
 
     /// <summary>Deserializes a resource that has already been validated against the schema.</summary>
     /// <exception cref="JsonException">A value does not match its type.</exception>
@@ -70,13 +76,6 @@ public static class ResourceJson
             DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
             Converters = { new JsonStringEnumConverter(), new SharedText.Converter() },
         };
-        options.MakeReadOnly(populateMissingResolver: true);
-        return options;
-    }
-
-    private static JsonSerializerOptions CreateNonNullableOptions()
-    {
-        var options = new JsonSerializerOptions(Options) { RespectNullableAnnotations = true };
         options.MakeReadOnly(populateMissingResolver: true);
         return options;
     }

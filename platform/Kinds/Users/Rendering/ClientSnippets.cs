@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
@@ -32,11 +31,6 @@ public sealed record ClientTopic(string Name, bool MayRead, bool MayWrite);
 public static class ClientSnippets
 {
     public const string MountPath = "/etc/kafka-user";
-
-    private static readonly JsonSerializerOptions Literals = new()
-    {
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
 
     /// <summary>
     /// Returns the listeners that have an address, and whose clients need no token or custom mechanism.
@@ -179,7 +173,7 @@ public static class ClientSnippets
     }
 
     /// <summary>A JSON string is also a string literal in Java, C#, Python and Go.</summary>
-    private static string Quote(string text) => JsonSerializer.Serialize(text, Literals);
+    private static string Quote(string text) => JsonSerializer.Serialize(text, ResourceJson.RelaxedEscaping);
 
     private static string QuoteForShell(string text) => $"'{text.Replace("'", "'\\''", StringComparison.Ordinal)}'";
 
