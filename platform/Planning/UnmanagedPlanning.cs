@@ -87,21 +87,8 @@ internal static class UnmanagedPlanning
         return ToBlock(denials);
     }
 
-    public static BlockReason? ToBlock(List<Violation> denials)
-    {
-        if (denials.Count == 0)
-            return null;
-        var messages = denials.Take(MaxListedViolations).Select(denial => denial.ToString());
-        return new BlockReason(
-            "RulesBroken",
-            string.Join(
-                "; ",
-                denials.Count > MaxListedViolations
-                    ? messages.Append($"and {denials.Count - MaxListedViolations} more")
-                    : messages
-            )
-        );
-    }
+    public static BlockReason? ToBlock(List<Violation> denials) =>
+        denials.Count == 0 ? null : new BlockReason("RulesBroken", Print.Clauses(denials, MaxListedViolations));
 
     private static Change BlockUnreadable(KubeObject live, Commit commit)
     {

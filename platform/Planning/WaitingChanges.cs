@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Planning;
 
@@ -35,9 +36,7 @@ internal static partial class WaitingChanges
         if (change.Operation == ChangeOperation.Create || change.Deltas.IsEmpty)
             return null;
 
-        var fields = string.Join(", ", change.Deltas.Take(MaxListedFields).Select(Redaction.Of).Select(Format));
-        var omitted = change.Deltas.Length - MaxListedFields;
-        return omitted > 0 ? $"edits {fields} and {omitted} more" : $"edits {fields}";
+        return $"edits {Print.List(change.Deltas.Select(Redaction.Of).Select(Format), MaxListedFields)}";
     }
 
     private static string Format(FieldDelta delta) =>

@@ -12,7 +12,7 @@ public static class ResourceJson
 {
     public static JsonSerializerOptions Options { get; } = CreateOptions();
 
-    /// <summary>Options that keep quotes and non-ASCII letters readable, for text that is not embedded in HTML.</summary>
+    /// <summary>Options that keep quotes and non-ASCII letters readable. The text must not go into HTML.</summary>
     public static JsonSerializerOptions RelaxedEscaping { get; } =
         new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 

@@ -81,6 +81,10 @@ public static class Print
         return all.Count > max ? $"{listed} and {all.Count - max} more" : listed;
     }
 
+    /// <summary>Lists at most <paramref name="max"/> clauses and counts the rest, as in <c>a; b; and 3 more</c>.</summary>
+    public static string Clauses<T>(IReadOnlyCollection<T> items, int max) =>
+        string.Join("; ", items.Take(max)) + (items.Count > max ? $"; and {items.Count - max} more" : "");
+
     private static void Append(StringBuilder text, Rune rune) =>
         _ = rune.Value switch
         {

@@ -75,8 +75,7 @@ internal static class ClusterEffectText
     /// <summary>Joins as many names as fit, and at least one.</summary>
     private static string JoinWithin(ImmutableArray<string> names, int maxLength)
     {
-        var shown = names.TakeWhile((name, index) => (maxLength -= name.Length + 2) >= 0 || index == 0).ToArray();
-        var list = string.Join(", ", shown);
-        return shown.Length == names.Length ? list : $"{list} and {names.Length - shown.Length} more";
+        var fitting = names.TakeWhile((name, index) => (maxLength -= name.Length + 2) >= 0 || index == 0).Count();
+        return Print.List(names, fitting);
     }
 }

@@ -72,8 +72,7 @@ public abstract record UserEffect : Effect
         public override string Describe()
         {
             string[] all = [.. Added.Select(acl => $"add {acl}"), .. Removed.Select(acl => $"remove {acl}")];
-            return $"ACLs of user {User}: "
-                + $"{string.Join("; ", all.Take(MaxListedAcls))}{(all.Length > MaxListedAcls ? $"; and {all.Length - MaxListedAcls} more" : "")}";
+            return $"ACLs of user {User}: {Print.Clauses(all, MaxListedAcls)}";
         }
 
         public override RiskClass Risk =>

@@ -9,6 +9,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 
@@ -167,9 +168,7 @@ internal static class PartitionMovePlanning
     {
         if (moves is not { CannotDrain: true, Plan.Blocked: var blocked })
             return null;
-        var topicList =
-            string.Join("; ", blocked.Take(MaxListedTopics))
-            + (blocked.Length > MaxListedTopics ? $"; and {blocked.Length - MaxListedTopics} more" : "");
+        var topicList = Print.Clauses(blocked, MaxListedTopics);
         return new BlockReason(
             Code,
             $"{ScalingText.DescribeBrokers(moves.Request.Drain)} cannot be removed, because no other broker "
