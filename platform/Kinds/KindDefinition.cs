@@ -165,6 +165,10 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>Returns the parent of a manifest that may be malformed, or null if it references none.</summary>
     public ResourceKey? ParentOf(string @namespace, JsonElement manifest) => Parent?.TargetOf(@namespace, manifest);
 
+    /// <summary>Returns the resources that a manifest references, starting with its parent.</summary>
+    public IEnumerable<ResourceKey> TargetsOf(string @namespace, JsonElement manifest) =>
+        References.Select(reference => reference.TargetOf(@namespace, manifest)).OfType<ResourceKey>();
+
     /// <summary>Returns whether the values of a live resource match the types of the typed resource.</summary>
     internal abstract bool CanRead(KubeObject live);
 

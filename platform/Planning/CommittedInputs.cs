@@ -17,9 +17,7 @@ internal static class CommittedInputs
         var inputs = revision
             .Resources.Values.Where(desired => IsRenderedFromInputs(desired.Key))
             .SelectMany(desired =>
-                ResourceKinds
-                    .Get(desired.Key.Kind)
-                    .References.Select(reference => reference.TargetOf(desired.Key.Namespace, desired.Manifest.Json))
+                ResourceKinds.Get(desired.Key.Kind).TargetsOf(desired.Key.Namespace, desired.Manifest.Json)
             )
             .ToHashSet();
         var changed = plan
@@ -35,7 +33,7 @@ internal static class CommittedInputs
             .Where(change => admission.Of(change).All(violation => violation.Severity != Severity.Deny))
             .Aggregate(observed, CommittedParents.WithSpecOf);
         var committed = changed.Aggregate(observed, CommittedParents.WithSpecOf);
-        foreach (var input in inputs.OfType<ResourceKey>())
+        foreach (var input in inputs)
         {
             if (committed.FindIfObserved(ResourceKinds.ObjectOf(input)) is not { } live)
                 continue;

@@ -232,12 +232,9 @@ public static class DeletionDelays
             if (FindHold(deletion, observed) is { } own)
             {
                 var kind = ResourceKinds.Get(deletion.Key.Kind);
-                foreach (var reference in kind.References)
+                foreach (var target in kind.TargetsOf(deletion.Key.Namespace, deletion.Manifest))
                 {
-                    if (
-                        reference.TargetOf(deletion.Key.Namespace, deletion.Manifest) is { } target
-                        && (own.Code == Pending || target != deletion.Parent)
-                    )
+                    if (own.Code == Pending || target != deletion.Parent)
                         holds.TryAdd(target, own);
                 }
             }

@@ -50,7 +50,7 @@ public sealed class ProgressSigns(ObservedState observed)
     private static IEnumerable<ResourceKey> AwaitedBy(KubeObject live) =>
         ResourceKinds
             .Get(live.Key.Type.Kind)
-            .References.Select(reference => reference.TargetOf(live.Key.Namespace, live.Json))
+            .TargetsOf(live.Key.Namespace, live.Json)
             .Append(Hold.HolderOf(live))
             .OfType<ResourceKey>();
 

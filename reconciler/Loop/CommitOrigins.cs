@@ -130,10 +130,7 @@ internal sealed class CommitOrigins
     }
 
     private static IEnumerable<ResourceKey> ReferencesOf(Change change) =>
-        ResourceKinds
-            .Get(change.Key.Kind)
-            .References.Select(reference => reference.TargetOf(change.Key.Namespace, change.Manifest))
-            .OfType<ResourceKey>();
+        ResourceKinds.Get(change.Key.Kind).TargetsOf(change.Key.Namespace, change.Manifest);
 
     private static IEnumerable<PastCommit> NewerThan(string? sha, Revision revision) =>
         revision.History.TakeWhile(past => past.Commit.Sha != sha);

@@ -97,8 +97,7 @@ public sealed class FollowUpPlanning(Plan plan, Revision revision, ObservedState
     internal IEnumerable<ResourceKey> InputsOf(KubeObject manifest) =>
         ResourceKinds
             .Get(manifest.Key.Type.Kind)
-            .References.Select(reference => reference.TargetOf(manifest.Key.Namespace, manifest.Json))
-            .OfType<ResourceKey>()
+            .TargetsOf(manifest.Key.Namespace, manifest.Json)
             .SelectMany(input => FindManifest(input) is { } next ? InputsOf(next).Prepend(input) : [input]);
 
     private static bool Proceeds(Change change) =>
