@@ -160,8 +160,8 @@ internal static class BrokerSettingRisks
     [
         .. TopicDefaults.Sources.Select(source => source.BrokerKey),
         .. from version in KafkaVersions.All
-        from name in SettingTable.NamesOf(SettingScope.Topic, version)
-        select SettingTable.Find(SettingScope.Topic, version, name)!.BrokerName ?? "",
+        from definition in SettingTable.Of(SettingScope.Topic, version)
+        select definition.BrokerName ?? "",
     ];
 
     /// <summary>The settings that have a risk of their own, and not as the default of a topic setting.</summary>
@@ -174,20 +174,13 @@ internal static class BrokerSettingRisks
     /// <summary>Rates the configured values. A key that is not configured has the default of its release.</summary>
     public static IEnumerable<Hazard> Of(SettingComparison configured, KafkaVersion previous, KafkaVersion version)
     {
-        var topicDefaults = new SettingComparison(
-            TopicSettingRisks.DefaultsOf(configured.Before, previous),
-            TopicSettingRisks.DefaultsOf(configured.After, version)
-        );
+        var (settings, topicDefaults) = CompareEffective(configured, previous, version);
         foreach (var hazard in Hazard.Combine(TopicSettingRisks.Of(topicDefaults, areDefaults: true)))
             yield return hazard with
             {
                 Cause = $"the topic defaults {hazard.Cause}",
             };
 
-        var settings = new SettingComparison(
-            WithDefaults(configured.Before, previous),
-            WithDefaults(configured.After, version)
-        );
         foreach (var key in settings.ChangedKeys)
         {
             var value = settings.After.GetValueOrDefault(key) ?? "default";
@@ -213,14 +206,7 @@ internal static class BrokerSettingRisks
     /// </summary>
     public static bool DeletesSooner(SettingComparison configured, KafkaVersion version)
     {
-        var topicDefaults = new SettingComparison(
-            TopicSettingRisks.DefaultsOf(configured.Before, version),
-            TopicSettingRisks.DefaultsOf(configured.After, version)
-        );
-        var settings = new SettingComparison(
-            WithDefaults(configured.Before, version),
-            WithDefaults(configured.After, version)
-        );
+        var (settings, topicDefaults) = CompareEffective(configured, version, version);
         return new CleanupChange(topicDefaults, areDefaults: true).FindHarmfulKeys().Any()
             || CleanupKeys.Any(key =>
                 settings.IsChanged(key)
@@ -247,6 +233,19 @@ internal static class BrokerSettingRisks
                         or "prefix"
                         or "root"
             );
+
+    private static (SettingComparison Settings, SettingComparison TopicDefaults) CompareEffective(
+        SettingComparison configured,
+        KafkaVersion previous,
+        KafkaVersion version
+    )
+    {
+        var (before, after) = configured;
+        return (
+            new(WithDefaults(before, previous), WithDefaults(after, version)),
+            new(TopicSettingRisks.DefaultsOf(before, previous), TopicSettingRisks.DefaultsOf(after, version))
+        );
+    }
 
     private static Dictionary<string, string> WithDefaults(
         IReadOnlyDictionary<string, string> config,

@@ -21,12 +21,7 @@ public static class DynamicSettings
     private static readonly FrozenDictionary<string, ImmutableArray<SettingDefinition>> ByMinor =
         KafkaVersions.All.ToFrozenDictionary(
             version => version.Minor,
-            version =>
-                SettingTable
-                    .NamesOf(SettingScope.Broker, version)
-                    .Select(name => SettingTable.Find(SettingScope.Broker, version, name)!)
-                    .Where(IsDynamic)
-                    .ToImmutableArray()
+            version => SettingTable.Of(SettingScope.Broker, version).Where(IsDynamic).ToImmutableArray()
         );
 
     /// <summary>

@@ -43,7 +43,8 @@ internal static class SettingSuggestion
             _ => name,
         };
         return SettingTable
-            .NamesOf(SettingScope.Topic, version)
-            .FirstOrDefault(known => SettingTable.Find(SettingScope.Topic, version, known)?.BrokerName == brokerName);
+            .Of(SettingScope.Topic, version)
+            .FirstOrDefault(known => known.BrokerName == brokerName)
+            ?.Name;
     }
 }

@@ -1,4 +1,3 @@
-using System.Collections.Frozen;
 using System.Collections.Immutable;
 using System.Globalization;
 
@@ -16,26 +15,19 @@ public static class SettingTable
 {
     private static readonly ImmutableArray<SettingDefinition> Definitions = Load();
 
-    private static readonly FrozenDictionary<string, ImmutableArray<SettingDefinition>> ByName = Definitions
-        .GroupBy(definition => definition.Name, StringComparer.Ordinal)
-        .ToFrozenDictionary(
-            definitions => definitions.Key,
-            definitions => definitions.ToImmutableArray(),
-            StringComparer.Ordinal
-        );
+    private static readonly ILookup<string, SettingDefinition> ByName = Definitions.ToLookup(
+        definition => definition.Name,
+        StringComparer.Ordinal
+    );
 
-    private static readonly FrozenDictionary<(SettingScope, string Minor), ImmutableArray<string>> Names = Definitions
-        .SelectMany(definition => definition.Minors.Select(minor => (definition.Scope, Minor: minor, definition.Name)))
-        .GroupBy(entry => (entry.Scope, entry.Minor))
-        .ToFrozenDictionary(
-            group => group.Key,
-            group => group.Select(entry => entry.Name).Order(StringComparer.Ordinal).ToImmutableArray()
-        );
+    private static readonly ILookup<(SettingScope, string Minor), SettingDefinition> ByRelease = Definitions
+        .OrderBy(definition => definition.Name, StringComparer.Ordinal)
+        .SelectMany(definition => definition.Minors.Select(minor => (Definition: definition, Minor: minor)))
+        .ToLookup(entry => (entry.Definition.Scope, entry.Minor), entry => entry.Definition);
 
     /// <summary>Returns the definition of a setting, or null if the release line does not have the setting.</summary>
     public static SettingDefinition? Find(SettingScope scope, KafkaVersion version, string name) =>
-        ByName
-            .GetValueOrDefault(name, [])
+        ByName[name]
             .FirstOrDefault(definition => definition.Scope == scope && definition.Minors.Contains(version.Minor));
 
     /// <summary>
@@ -50,9 +42,13 @@ public static class SettingTable
                 .Select(older => Find(scope, older, name))
                 .LastOrDefault(definition => definition is not null);
 
+    /// <summary>Returns the definitions of a release line, in the ordinal order of their names.</summary>
+    public static IEnumerable<SettingDefinition> Of(SettingScope scope, KafkaVersion version) =>
+        ByRelease[(scope, version.Minor)];
+
     /// <summary>Returns the setting names in ordinal order.</summary>
-    public static ImmutableArray<string> NamesOf(SettingScope scope, KafkaVersion version) =>
-        Names[(scope, version.Minor)];
+    public static IEnumerable<string> NamesOf(SettingScope scope, KafkaVersion version) =>
+        Of(scope, version).Select(definition => definition.Name);
 
     private static ImmutableArray<SettingDefinition> Load()
     {

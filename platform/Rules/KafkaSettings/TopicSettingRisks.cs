@@ -91,11 +91,10 @@ internal static class TopicSettingRisks
     )
     {
         var defaults = TopicDefaults.Of(brokerConfig);
-        foreach (var name in SettingTable.NamesOf(SettingScope.Topic, version))
+        foreach (var definition in SettingTable.Of(SettingScope.Topic, version))
         {
-            var definition = SettingTable.Find(SettingScope.Topic, version, name)!;
             if ((brokerConfig.GetValueOrDefault(definition.BrokerName ?? "") ?? definition.Default) is { } value)
-                defaults.TryAdd(name, value);
+                defaults.TryAdd(definition.Name, value);
         }
 
         return defaults;
