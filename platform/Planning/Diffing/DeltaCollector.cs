@@ -4,9 +4,9 @@ using System.Text.Json;
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
 /// <summary>
-/// Collects deltas during a recursive comparison. Each delta is added with an empty path, and each level prepends its
-/// own step as the recursion returns. Paths therefore cost nothing while nothing differs. This is a mutable struct, so
-/// pass it by reference. Not thread-safe.
+/// Collects deltas during a recursive comparison. Each delta is added with at most the last step of its path, and each
+/// level prepends its own step as the recursion returns. Paths therefore cost nothing while nothing differs. This is a
+/// mutable struct, so pass it by reference. Not thread-safe.
 /// </summary>
 internal struct DeltaCollector
 {
@@ -14,8 +14,8 @@ internal struct DeltaCollector
 
     public readonly int Count => _deltas?.Count ?? 0;
 
-    public void Add(JsonElement before, JsonElement after) =>
-        (_deltas ??= []).Add(new FieldDelta("", NullIfMissing(before), NullIfMissing(after)));
+    public void Add(JsonElement before, JsonElement after, string step = "") =>
+        (_deltas ??= []).Add(new FieldDelta(step, NullIfMissing(before), NullIfMissing(after)));
 
     /// <summary>Prepends the step to the path of every delta from the given index on.</summary>
     public readonly void Prefix(int startIndex, string step)

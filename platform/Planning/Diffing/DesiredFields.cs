@@ -63,18 +63,7 @@ internal readonly struct DesiredFields(ResourceType type, ImmutableArray<string>
             CompareObject(desired, live, context, ref deltas);
         else if (desired.ValueKind == JsonValueKind.Array)
             CompareAtomic(desired, live, context, ref deltas);
-        else if (live.IsMissing() || !JsonElement.DeepEquals(desired, live))
-            CompareSemantically(desired, live, context, ref deltas);
-    }
-
-    private static void CompareSemantically(
-        JsonElement desired,
-        JsonElement live,
-        FieldContext context,
-        ref DeltaCollector deltas
-    )
-    {
-        if (!LeafValues.AreEquivalent(desired, live, context))
+        else if (!LeafValues.AreEquivalent(desired, live, context))
             deltas.Add(live, desired);
     }
 
@@ -132,10 +121,8 @@ internal readonly struct DesiredFields(ResourceType type, ImmutableArray<string>
             return;
         foreach (var entry in live.EnumerateArray())
         {
-            if (!JsonFields.FindEntry(desired, entry, VolumeClaimTemplateKeys).IsMissing())
-                continue;
-            deltas.Add(entry, default);
-            deltas.Prefix(deltas.Count - 1, PathText.Entry(entry, VolumeClaimTemplateKeys));
+            if (JsonFields.FindEntry(desired, entry, VolumeClaimTemplateKeys).IsMissing())
+                deltas.Add(entry, default, PathText.Entry(entry, VolumeClaimTemplateKeys));
         }
     }
 
@@ -143,10 +130,8 @@ internal readonly struct DesiredFields(ResourceType type, ImmutableArray<string>
     {
         foreach (var entry in desired.EnumerateArray())
         {
-            if (JsonFields.Contains(live, entry))
-                continue;
-            deltas.Add(default, entry);
-            deltas.Prefix(deltas.Count - 1, PathText.Member(entry));
+            if (!JsonFields.Contains(live, entry))
+                deltas.Add(default, entry, PathText.Member(entry));
         }
     }
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -34,7 +33,7 @@ public static class FieldOwners
             ManagedFields
                 .WithTimes(live)
                 .Where(entry => ManagedFields.HasManager(entry, MetadataKeys.FieldManager))
-                .Select(entry => Text(entry, "time"u8))
+                .Select(entry => entry.Text("time"))
                 .Max(StringComparer.Ordinal)
                 ?? ""
         );
@@ -47,10 +46,10 @@ public static class FieldOwners
         [
             .. ManagedFields
                 .WithTimes(live)
-                .Where(entry => !MetadataKeys.IsAutomated(Text(entry, "manager"u8)))
-                .Where(entry => string.CompareOrdinal(Text(entry, "time"u8), since) >= 0)
+                .Where(entry => !MetadataKeys.IsAutomated(entry.Text("manager")))
+                .Where(entry => string.CompareOrdinal(entry.Text("time") ?? "", since) >= 0)
                 .Where(entry => paths.Exists(path => OwnedPaths.Overlap(entry, live.Key.Type, path)))
-                .Select(entry => Text(entry, "manager"u8))
+                .Select(entry => entry.Text("manager") ?? "")
                 .Distinct()
                 .Order(StringComparer.Ordinal),
         ];
@@ -64,7 +63,7 @@ public static class FieldOwners
         ManagedFields
             .WithTimes(live)
             .Where(entry => OwnedPaths.Overlap(entry, live.Key.Type, path))
-            .Select(entry => Text(entry, "time"u8))
+            .Select(entry => entry.Text("time"))
             .Max(StringComparer.Ordinal)
         ?? "";
 
@@ -105,7 +104,4 @@ public static class FieldOwners
 
         return false;
     }
-
-    private static string Text(JsonElement entry, ReadOnlySpan<byte> name) =>
-        JsonFields.Find(entry, name) is { ValueKind: JsonValueKind.String } value ? value.GetString()! : "";
 }

@@ -4,12 +4,13 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Planning.Diffing;
 
 /// <summary>
-/// Decides whether two values that are written differently are equivalent in their context. Thread-safe.
+/// Decides whether two values are equivalent in their context, even if they are written differently. Thread-safe.
 /// </summary>
 internal static class LeafValues
 {
     public static bool AreEquivalent(JsonElement desired, JsonElement live, FieldContext context) =>
-        context switch
+        (!live.IsMissing() && JsonElement.DeepEquals(desired, live))
+        || context switch
         {
             FieldContext.Quantity => Quantity.TryParse(Text(desired), out var desiredQuantity)
                 && Quantity.TryParse(Text(live), out var liveQuantity)

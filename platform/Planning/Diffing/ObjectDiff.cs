@@ -37,7 +37,7 @@ public static class ObjectDiff
         KubeObject desired,
         KubeObject? live,
         string fieldManager,
-        ImmutableArray<string> ignoredKeys
+        params ImmutableArray<string> ignoredKeys
     )
     {
         var deltas = default(DeltaCollector);
@@ -49,16 +49,16 @@ public static class ObjectDiff
         );
         if (live is not null)
         {
-            AddReleased(desired, live, fieldManager, ignoredKeys, ref deltas);
+            var countBefore = deltas.Count;
+            var hasPodTemplate = live.Key.Type == ResourceType.StatefulSets;
+            new ReleasedFields(live, ignoredKeys, hasPodTemplate).Collect(desired, fieldManager, ref deltas);
+            if (deltas.Count > countBefore)
+                RemoveShared(live, fieldManager, countBefore, ref deltas);
             AtomicObjects.CollectSelectorKeys(desired, live, ref deltas);
         }
 
         return deltas.SortedByPath();
     }
-
-    /// <inheritdoc cref="Between(KubeObject, KubeObject?, string, ImmutableArray{string})"/>
-    public static ImmutableArray<FieldDelta> Between(KubeObject desired, KubeObject? live, string fieldManager) =>
-        Between(desired, live, fieldManager, []);
 
     /// <summary>
     /// Returns the deltas of applying a manifest of one of our own kinds, sorted by path (ordinal). Its schema is
@@ -93,21 +93,6 @@ public static class ObjectDiff
                 .UnionBy(removals, delta => delta.Path, StringComparer.Ordinal)
                 .OrderBy(delta => delta.Path, StringComparer.Ordinal),
         ];
-
-    private static void AddReleased(
-        KubeObject desired,
-        KubeObject live,
-        string fieldManager,
-        ImmutableArray<string> ignoredKeys,
-        ref DeltaCollector deltas
-    )
-    {
-        var countBefore = deltas.Count;
-        var hasPodTemplate = live.Key.Type == ResourceType.StatefulSets;
-        new ReleasedFields(live, ignoredKeys, hasPodTemplate).Collect(desired, fieldManager, ref deltas);
-        if (deltas.Count > countBefore)
-            RemoveShared(live, fieldManager, countBefore, ref deltas);
-    }
 
     // This is a separate method because a closure in the caller would be allocated on every call.
     private static void RemoveShared(KubeObject live, string fieldManager, int startIndex, ref DeltaCollector deltas) =>

@@ -122,9 +122,7 @@ internal readonly struct ReleasedFields(KubeObject live, ImmutableArray<string> 
     )
     {
         var value = ManagedFields.ParseValue(owned.Name);
-        if (!JsonFields.Contains(current, value) || JsonFields.Contains(desired, value))
-            return;
-        deltas.Add(value, default);
-        deltas.Prefix(deltas.Count - 1, PathText.Member(value));
+        if (JsonFields.Contains(current, value) && !JsonFields.Contains(desired, value))
+            deltas.Add(value, default, PathText.Member(value));
     }
 }
