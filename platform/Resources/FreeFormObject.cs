@@ -9,7 +9,7 @@ namespace GitOpsKafka.Platform.Resources;
 /// GitOpsKafka release. Two instances are equal if their JSON is equal. Immutable.
 /// </summary>
 [JsonConverter(typeof(Converter))]
-public sealed class FreeFormObject : IEquatable<FreeFormObject>
+public sealed record FreeFormObject
 {
     private FreeFormObject(JsonElement json) => Json = json;
 
@@ -24,8 +24,6 @@ public sealed class FreeFormObject : IEquatable<FreeFormObject>
     public string? GetString(string field) => Json.Text(field);
 
     public bool Equals(FreeFormObject? other) => other is not null && JsonElement.DeepEquals(Json, other.Json);
-
-    public override bool Equals(object? obj) => Equals(obj as FreeFormObject);
 
     public override int GetHashCode() => Json.GetPropertyCount();
 

@@ -8,7 +8,7 @@ namespace GitOpsKafka.Platform.Rules;
 /// The path of a field in an object, such as <c>spec.storage.volumes[0].size</c>, or <c>spec.config[log.dirs]</c> for a
 /// map key. It is formatted as the Kubernetes API server formats field paths. Immutable.
 /// </summary>
-public sealed class FieldPath : IEquatable<FieldPath>
+public sealed record FieldPath
 {
     private readonly FieldPath? _parent;
     private readonly FieldStep? _last;
@@ -45,13 +45,6 @@ public sealed class FieldPath : IEquatable<FieldPath>
 
     /// <summary>Returns whether this path is the other path or one of its descendants.</summary>
     public bool IsWithin(FieldPath other) => Equals(other) || _parent?.IsWithin(other) == true;
-
-    public bool Equals(FieldPath? other) =>
-        ReferenceEquals(this, other) || (other is not null && _last == other._last && Equals(_parent, other._parent));
-
-    public override bool Equals(object? obj) => Equals(obj as FieldPath);
-
-    public override int GetHashCode() => HashCode.Combine(_parent, _last);
 
     public override string ToString() =>
         AppendTo(new StringBuilder()) is { Length: > 0 } text ? text.ToString() : "<root>";

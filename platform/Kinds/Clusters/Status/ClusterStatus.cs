@@ -83,7 +83,7 @@ public static class ClusterStatus
             Version = statuses
                 .Select(node => node.Version)
                 .OfType<string>()
-                .Order(KafkaVersionComparer.Instance)
+                .OrderBy(RunningVersion.SortKey)
                 .FirstOrDefault(),
             Releases = releases,
             MetadataVersion = metadata?.Version

@@ -11,7 +11,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Status;
 internal static class RunningVersion
 {
     /// <summary>Precedes the newest known line if the brokers are newer and nothing else names their release.</summary>
-    public const char NewerThanPrefix = '>';
+    private const char NewerThanPrefix = '>';
 
     /// <returns>A version such as <c>4.2.1</c>, a line such as <c>4.2</c>, <c>&gt;4.3</c>, or null.</returns>
     public static string? Of(PodView pod, IReadOnlyList<ObservedRelease>? releases)
@@ -27,6 +27,17 @@ internal static class RunningVersion
         return Array.Find(candidates, candidate => candidate is not null && MatchesMetadataLevel(candidate, level))
             ?? MetadataVersions.LineOf(level)
             ?? $"{NewerThanPrefix}{KafkaVersions.Newest.Minor}";
+    }
+
+    /// <summary>
+    /// Returns a key that compares the results of <see cref="Of"/> numerically, so that 4.10.0 follows 4.9.0. Text that
+    /// is not a version sorts first.
+    /// </summary>
+    public static Version? SortKey(string text)
+    {
+        if (!Version.TryParse(text.TrimStart(NewerThanPrefix), out var version))
+            return null;
+        return text[0] == NewerThanPrefix ? new Version(version.Major, version.Minor, int.MaxValue) : version;
     }
 
     private static bool MatchesMetadataLevel(string version, int level) =>

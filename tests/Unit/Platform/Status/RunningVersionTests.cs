@@ -58,7 +58,7 @@ public sealed class RunningVersionTests
     public void Versions_are_ordered_numerically() =>
         Assert.Equal(
             ["4.3", "4.3.1", ">4.3", "4.10.0"],
-            new[] { "4.10.0", ">4.3", "4.3.1", "4.3" }.Order(KafkaVersionComparer.Instance)
+            new[] { "4.10.0", ">4.3", "4.3.1", "4.3" }.OrderBy(RunningVersion.SortKey)
         );
 
     private static ObservedRelease Release(string version, string image, string level) =>
