@@ -81,26 +81,17 @@ internal static class AddressRules
     {
         foreach (var entry in ListenerRules.WithExternalOptions(cluster))
         {
-            if (entry.Listener.External?.BootstrapHost is { Length: > 0 } bootstrap)
-                yield return (
-                    entry.Path.Field("external").Field("bootstrapHost"),
-                    bootstrap,
-                    entry.Listener.IsRoutedByHost
-                );
-            if (entry.Listener.External?.BrokerHost is { Length: > 0 } broker)
-                yield return (entry.Path.Field("external").Field("brokerHost"), broker, entry.Listener.IsRoutedByHost);
-            foreach (var (index, own) in (entry.Listener.External?.Brokers ?? []).Index())
+            var (external, path) = (entry.Listener.External!, entry.Path.Field("external"));
+            var isIngress = entry.Listener.IsRoutedByHost;
+            if (external.BootstrapHost is { Length: > 0 } bootstrap)
+                yield return (path.Field("bootstrapHost"), bootstrap, isIngress);
+            if (external.BrokerHost is { Length: > 0 } broker)
+                yield return (path.Field("brokerHost"), broker, isIngress);
+            foreach (var (brokerPath, own) in path.Field("brokers").Items(external.Brokers))
             {
                 // A template that produces the same host for this broker has been listed already.
-                if (
-                    own?.Host is { Length: > 0 } host
-                    && host != (entry.Listener.External! with { Brokers = null }).HostOf(own.Id)
-                )
-                    yield return (
-                        entry.Path.Field("external").Field("brokers").Index(index).Field("host"),
-                        host,
-                        entry.Listener.IsRoutedByHost
-                    );
+                if (own.Host is { Length: > 0 } host && host != (external with { Brokers = null }).HostOf(own.Id))
+                    yield return (brokerPath.Field("host"), host, isIngress);
             }
         }
     }

@@ -32,64 +32,43 @@ internal static class MemoryRules
     ];
 
     private static IEnumerable<Finding> CheckHeapFitsLimit(KafkaCluster cluster, RuleInput input) =>
-        CheckDefaultHeap(cluster)
-            .Concat(
-                from node in NodeGroup.Of(cluster, role =>
-                    HeapAndLimit(role) is var (heap, limit) && heap.Value > limit.Value * MaxHeapFraction
-                )
-                let sizes = HeapAndLimit(node.Role)!.Value
-                select Finding.Invalid(
-                    HeapPath(node),
-                    Print.Value(sizes.Heap.ToString()),
-                    $"must leave at least 25% of limits.memory {sizes.Limit} for direct memory and page cache"
-                )
-            );
+        from nodes in NodeGroup.Of(cluster)
+        let limit = nodes.Role.Resources?.Limits?.Memory
+        let heap = nodes.Role.Jvm?.Heap ?? DefaultHeapOf(nodes.Role)
+        where limit is not null && heap.Value > limit.Value * MaxHeapFraction
+        let room = $"25% of limits.memory {limit} for direct memory and page cache"
+        select nodes.Role.Jvm?.Heap is null
+            ? Finding.Required(HeapPath(nodes), $"the default heap of {heap} does not leave {room}")
+            : Finding.Invalid(HeapPath(nodes), Print.Value(heap.ToString()), $"must leave at least {room}");
 
     /// <summary>
     /// A node without <c>jvm.heap</c> uses the default of kafka-server-start.sh or zookeeper-server-start.sh.
     /// </summary>
-    private static IEnumerable<Finding> CheckDefaultHeap(KafkaCluster cluster) =>
-        from node in NodeGroup.Of(cluster, role =>
-            role is { Jvm: null or { Heap: null }, Resources.Limits.Memory: not null }
-        )
-        let heap = ReferenceEquals(node.Role, cluster.Spec.Zookeeper) ? DefaultZooKeeperHeap : DefaultKafkaHeap
-        let limit = node.Role.Resources!.Limits!.Memory!
-        where heap.Value > limit.Value * MaxHeapFraction
-        select Finding.Required(
-            HeapPath(node),
-            $"the default heap of {heap} does not leave 25% of limits.memory {limit} for direct memory and page cache"
-        );
+    private static Quantity DefaultHeapOf(NodeRole role) =>
+        role is ZooKeeperNodes ? DefaultZooKeeperHeap : DefaultKafkaHeap;
 
-    private static IEnumerable<Finding> CheckPageCacheRoom(KafkaCluster cluster, RuleInput input) =>
-        CheckMemoryRequested(cluster)
-            .Concat(
-                // Compare before dividing, because the quotient of extreme quantities overflows a decimal.
-                from node in NodeGroup.Of(cluster, role =>
-                    HeapAndLimit(role) is var (heap, limit)
-                    && heap.Value > limit.Value / 2
-                    && heap.Value <= limit.Value * MaxHeapFraction
-                )
-                let sizes = HeapAndLimit(node.Role)!.Value
-                let percent = sizes.Heap.Value / sizes.Limit.Value * 100
-                select Finding.Remark(
-                    HeapPath(node),
-                    $"heap {sizes.Heap} is {decimal.Round(percent):0}% of limits.memory {sizes.Limit}: "
+    private static IEnumerable<Finding> CheckPageCacheRoom(KafkaCluster cluster, RuleInput input)
+    {
+        foreach (var nodes in NodeGroup.Of(cluster))
+        {
+            if (nodes.Role.Resources is not ({ Requests.Memory: not null } or { Limits.Memory: not null }))
+                yield return Finding.Remark(
+                    nodes.Path.Field("resources"),
+                    $"{nodes.Noun}s request no memory; set resources.requests.memory and limits.memory"
+                );
+            // Compare before dividing, because the quotient of extreme quantities overflows a decimal.
+            if (
+                nodes.Role is { Jvm.Heap: { } heap, Resources.Limits.Memory: { } limit }
+                && heap.Value > limit.Value / 2
+                && heap.Value <= limit.Value * MaxHeapFraction
+            )
+                yield return Finding.Remark(
+                    HeapPath(nodes),
+                    $"heap {heap} is {decimal.Round(heap.Value / limit.Value * 100):0}% of limits.memory {limit}: "
                         + "little page cache is left"
-                )
-            );
-
-    private static IEnumerable<Finding> CheckMemoryRequested(KafkaCluster cluster) =>
-        from node in NodeGroup.Of(cluster, role =>
-            role.Resources is not ({ Requests.Memory: not null } or { Limits.Memory: not null })
-        )
-        select Finding.Remark(
-            node.Path.Field("resources"),
-            $"{node.Noun}s request no memory; set resources.requests.memory and limits.memory"
-        );
-
-    /// <summary>Returns the heap and the memory limit, or null unless both are set.</summary>
-    private static (Quantity Heap, Quantity Limit)? HeapAndLimit(NodeRole role) =>
-        role is { Jvm.Heap: { } heap, Resources.Limits.Memory: { } limit } ? (heap, limit) : null;
+                );
+        }
+    }
 
     private static FieldPath HeapPath(NodeGroup group) => group.Path.Field("jvm").Field("heap");
 }

@@ -104,7 +104,7 @@ internal sealed record NodeGroup(string Noun, NodeRole Role, FieldPath Path)
         where before.Noun == after.Noun && (before.Role as BrokerPoolSpec)?.Name == (after.Role as BrokerPoolSpec)?.Name
         select (before, after);
 
-    private static NodeGroup? Controllers(KafkaCluster cluster) =>
+    public static NodeGroup? Controllers(KafkaCluster cluster) =>
         cluster.Spec.Controllers is { } role ? new("controller", role, ControllersPath) : null;
 
     private static NodeGroup? Ensemble(KafkaCluster cluster) =>

@@ -213,28 +213,14 @@ internal static class QuorumRules
     private static IEnumerable<Finding> CheckVoterChange(KafkaCluster old, KafkaCluster cluster, RuleInput input) =>
         (old.Spec.Controllers, cluster.Spec.Controllers) switch
         {
-            (null, null) => IsCombined(old)
-            && IsCombined(cluster)
-            && VoterChange.NeedsStorage(cluster.Spec.Brokers, old.Spec.Brokers.Replicas)
-                ?
-                [
-                    Finding.Invalid(
-                        FieldPath.Spec.Field("brokers").Field("replicas"),
-                        cluster.Spec.Brokers.Replicas,
-                        $"cannot change from {old.Spec.Brokers.Replicas}: {CombinedRolesDetail}"
-                    ),
-                ]
+            (null, null) => IsCombined(old) && IsCombined(cluster)
+                ? CheckScaling(NodeGroup.Brokers(cluster), old.Spec.Brokers.Replicas, CombinedRolesDetail)
                 : [],
-            ({ Replicas: var before }, { } after) => VoterChange.NeedsStorage(after, before)
-                ?
-                [
-                    Finding.Invalid(
-                        FieldPath.Spec.Field("controllers").Field("replicas"),
-                        after.Replicas,
-                        $"cannot change from {before}: {MinQuorumDetail}"
-                    ),
-                ]
-                : [],
+            ({ Replicas: var before }, not null) => CheckScaling(
+                NodeGroup.Controllers(cluster)!,
+                before,
+                MinQuorumDetail
+            ),
             // KC-112 checks a migration and its rollback.
             _ when old.Spec.Zookeeper is null != cluster.Spec.Zookeeper is null => [],
             (null, { Storage: not null }) when cluster.Spec.Brokers.Storage is not null => [],
@@ -242,4 +228,14 @@ internal static class QuorumRules
             _ when old.Status?.Voters?.Any(id => id < ClusterIdentity.ControllerIdOffset) == true => [],
             _ => [Finding.Forbidden(FieldPath.Spec.Field("controllers"), MergeDetail)],
         };
+
+    private static IEnumerable<Finding> CheckScaling(NodeGroup voters, int before, string detail)
+    {
+        if (VoterChange.NeedsStorage(voters.Role, before))
+            yield return Finding.Invalid(
+                voters.Path.Field("replicas"),
+                voters.Role.Replicas,
+                $"cannot change from {before}: {detail}"
+            );
+    }
 }
