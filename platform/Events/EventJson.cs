@@ -68,44 +68,10 @@ internal static class EventJson
 
         public override void Write(Utf8JsonWriter writer, JsonElement value, JsonSerializerOptions options)
         {
-            switch (value.ValueKind)
-            {
-                case JsonValueKind.Object:
-                    WriteObject(writer, value, options);
-                    break;
-                case JsonValueKind.Array:
-                    WriteArray(writer, value, options);
-                    break;
-                case JsonValueKind.Number when !CanonicalJson.IsCanonicalNumber(value):
-                    writer.WriteStringValue(value.GetRawText());
-                    break;
-                case JsonValueKind.Undefined:
-                    writer.WriteNullValue();
-                    break;
-                default:
-                    value.WriteTo(writer);
-                    break;
-            }
-        }
-
-        private void WriteObject(Utf8JsonWriter writer, JsonElement value, JsonSerializerOptions options)
-        {
-            writer.WriteStartObject();
-            foreach (var property in value.EnumerateObject())
-            {
-                writer.WritePropertyName(property.Name);
-                Write(writer, property.Value, options);
-            }
-
-            writer.WriteEndObject();
-        }
-
-        private void WriteArray(Utf8JsonWriter writer, JsonElement value, JsonSerializerOptions options)
-        {
-            writer.WriteStartArray();
-            foreach (var item in value.EnumerateArray())
-                Write(writer, item, options);
-            writer.WriteEndArray();
+            if (value.ValueKind != JsonValueKind.Undefined && ExactNumbers.Quote(value) is { } node)
+                node.WriteTo(writer);
+            else
+                writer.WriteNullValue();
         }
     }
 }

@@ -61,16 +61,11 @@ public static class CanonicalJson
             case JsonValueKind.Number:
                 WriteText(FormatNumber(json), output);
                 break;
+            case JsonValueKind.True or JsonValueKind.False:
+                WriteText(json.GetRawText(), output);
+                break;
             default:
-                WriteText(
-                    json.ValueKind switch
-                    {
-                        JsonValueKind.True => "true",
-                        JsonValueKind.False => "false",
-                        _ => "null",
-                    },
-                    output
-                );
+                WriteText("null", output);
                 break;
         }
     }

@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 namespace GitOpsKafka.Platform.Objects;
 
 /// <summary>
-/// Carries the numbers in connector offsets that the canonical JSON of an event would rewrite, such as a time in
-/// nanoseconds. Each becomes an object with its text, because a connector distinguishes a number from a string. Pure.
+/// Carries the numbers that the canonical JSON of an event would rewrite, such as a time in nanoseconds. In connector
+/// offsets, each becomes an object with its text, because a connector distinguishes a number from a string. Pure.
 /// </summary>
 public static class ExactNumbers
 {
@@ -23,11 +23,14 @@ public static class ExactNumbers
         );
 
     internal static JsonNode? Wrap(JsonElement json) =>
-        Map(json, value =>
-            value.ValueKind == JsonValueKind.Number && !CanonicalJson.IsCanonicalNumber(value)
-                ? new JsonObject { [Key] = value.GetRawText() }
-                : null
-        );
+        Map(json, value => WouldBeRewritten(value) ? new JsonObject { [Key] = value.GetRawText() } : null);
+
+    /// <summary>Returns the JSON with each such number as a string; null if the JSON is null.</summary>
+    internal static JsonNode? Quote(JsonElement json) =>
+        Map(json, value => WouldBeRewritten(value) ? JsonValue.Create(value.GetRawText()) : null);
+
+    private static bool WouldBeRewritten(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Number && !CanonicalJson.IsCanonicalNumber(value);
 
     private static bool IsNumber(string text) =>
         Regex.IsMatch(
