@@ -37,4 +37,8 @@ internal sealed record CelConstraint(string Path, string Expression, FieldErrorT
         Value is null
             ? ("message", $"{prefix}{Detail} [{ruleId}]")
             : ("messageExpression", $"'{prefix}{Detail} [{ruleId}]'.format([{Value}])");
+
+    /// <summary>Returns the finding for a constraint that has no <see cref="Value"/> and no list in its path.</summary>
+    public Finding ToFinding() =>
+        new(Path.Split('.').Aggregate(FieldPath.Root, (path, name) => path.Field(name)), Type, null, Detail);
 }

@@ -69,6 +69,35 @@ internal sealed class Rule
             input is { Old: T subject, New: null } ? check(subject, input) : []
         );
 
+    /// <summary>
+    /// Creates a state rule that an admission policy also enforces, and that reports the path and the text of the
+    /// constraint.
+    /// </summary>
+    public static Rule Forbid<T>(
+        string id,
+        string title,
+        string why,
+        Func<T, bool> isViolated,
+        CelConstraint constraint
+    )
+        where T : Resource =>
+        State<T>(id, Severity.Deny, title, why, (subject, _) => isViolated(subject) ? [constraint.ToFinding()] : [])
+            .InPolicy(constraint);
+
+    /// <summary>Like <see cref="Forbid{T}"/>, but for the change from the old to the new object.</summary>
+    public static Rule ForbidChange<T>(
+        string id,
+        string title,
+        string why,
+        Func<T, T, bool> isViolated,
+        CelConstraint constraint
+    )
+        where T : Resource =>
+        Transition<T>(id, Severity.Deny, title, why, (old, subject, _) =>
+                isViolated(old, subject) ? [constraint.ToFinding()] : []
+            )
+            .InPolicy(constraint);
+
     /// <summary>Returns a copy of a rule whose check accepts any resource, restricted to these kinds.</summary>
     public Rule For(params ImmutableArray<string> kinds) =>
         new(Info with { Kinds = kinds }, input => kinds.Contains(input.Subject.GetType().Name) ? _check(input) : []);

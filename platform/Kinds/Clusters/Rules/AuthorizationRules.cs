@@ -7,30 +7,26 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 /// </summary>
 internal static class AuthorizationRules
 {
-    private const string NeedsAuthentication = "requires at least one authenticated listener";
-    private const string NeedsInternalTls = "requires internalTls: true, so that nodes can authenticate to each other";
     private const string MustBeName = "must be a name without the prefix \"User:\" and without ';'";
-    private const string CannotChange = "cannot change with ZooKeeper; migrate to KRaft first";
     private const string HasNoAuthorizer = "self.spec.?authorization.?type.orValue('none') == 'none'";
 
     public static IEnumerable<Rule> All { get; } =
     [
-        Rule.State<KafkaCluster>(
-                "KC-040",
-                Severity.Deny,
-                "Authorization requires an authenticated listener",
-                "If all clients are anonymous, ACLs cannot grant permissions to individual users.",
-                CheckAuthenticatedListener
+        Rule.Forbid<KafkaCluster>(
+            "KC-040",
+            "Authorization requires an authenticated listener",
+            "If all clients are anonymous, ACLs cannot grant permissions to individual users.",
+            cluster =>
+                cluster.Spec.Authorization is not null
+                && Listeners(cluster).All(listener => listener?.Authentication is null),
+            new CelConstraint(
+                "spec.authorization",
+                $"{HasNoAuthorizer} || has(self.spec.listeners) && "
+                    + "self.spec.listeners.exists(listener, listener.?authentication.?type.orValue('none') != 'none')",
+                FieldErrorType.Forbidden,
+                "requires at least one authenticated listener"
             )
-            .InPolicy(
-                new CelConstraint(
-                    "spec.authorization",
-                    $"{HasNoAuthorizer} || has(self.spec.listeners) && "
-                        + "self.spec.listeners.exists(listener, listener.?authentication.?type.orValue('none') != 'none')",
-                    FieldErrorType.Forbidden,
-                    NeedsAuthentication
-                )
-            ),
+        ),
         Rule.State<KafkaCluster>(
             "KC-041",
             Severity.Warn,
@@ -39,38 +35,34 @@ internal static class AuthorizationRules
                 + "so anyone who can connect gets the permissions of that principal.",
             CheckAnonymousListeners
         ),
-        Rule.State<KafkaCluster>(
-                "KC-101",
-                Severity.Deny,
-                "Authorization requires internalTls",
-                "Nodes authenticate to each other with certificates. "
-                    + "Without them, the authorizer would deny replication.",
-                CheckInternalTls
+        Rule.Forbid<KafkaCluster>(
+            "KC-101",
+            "Authorization requires internalTls",
+            "Nodes authenticate to each other with certificates. "
+                + "Without them, the authorizer would deny replication.",
+            cluster => cluster.Spec is { Authorization: not null, InternalTls: false },
+            new CelConstraint(
+                "spec.authorization",
+                $"{HasNoAuthorizer} || self.spec.?internalTls.orValue(false)",
+                FieldErrorType.Forbidden,
+                "requires internalTls: true, so that nodes can authenticate to each other"
             )
-            .InPolicy(
-                new CelConstraint(
-                    "spec.authorization",
-                    $"{HasNoAuthorizer} || self.spec.?internalTls.orValue(false)",
-                    FieldErrorType.Forbidden,
-                    NeedsInternalTls
-                )
-            ),
-        Rule.Transition<KafkaCluster>(
-                "KC-102",
-                Severity.Deny,
-                "internalTls is immutable with ZooKeeper",
-                "Nodes with and without TLS cannot communicate, and only KRaft nodes can be converted.",
-                CheckInternalTlsUnchanged
+        ),
+        Rule.ForbidChange<KafkaCluster>(
+            "KC-102",
+            "internalTls is immutable with ZooKeeper",
+            "Nodes with and without TLS cannot communicate, and only KRaft nodes can be converted.",
+            (old, cluster) =>
+                old.Spec.InternalTls != cluster.Spec.InternalTls
+                && (old.Spec.Zookeeper ?? cluster.Spec.Zookeeper) is not null,
+            new CelConstraint(
+                "spec.internalTls",
+                "self.spec.?internalTls.orValue(false) == oldSelf.spec.?internalTls.orValue(false) || "
+                    + "!has(self.spec.zookeeper) && !has(oldSelf.spec.zookeeper)",
+                FieldErrorType.Forbidden,
+                "cannot change with ZooKeeper; migrate to KRaft first"
             )
-            .InPolicy(
-                new CelConstraint(
-                    "spec.internalTls",
-                    "self.spec.?internalTls.orValue(false) == oldSelf.spec.?internalTls.orValue(false) || "
-                        + "!has(self.spec.zookeeper) && !has(oldSelf.spec.zookeeper)",
-                    FieldErrorType.Forbidden,
-                    CannotChange
-                )
-            ),
+        ),
         Rule.State<KafkaCluster>(
                 "KC-103",
                 Severity.Deny,
@@ -106,15 +98,6 @@ internal static class AuthorizationRules
     private static IReadOnlyList<Listener> Listeners(KafkaCluster cluster) =>
         cluster.Spec.Listeners is { Count: > 0 } listeners ? listeners : [Listener.Plain];
 
-    private static IEnumerable<Finding> CheckAuthenticatedListener(KafkaCluster cluster, RuleInput input)
-    {
-        if (
-            cluster.Spec.Authorization is not null
-            && Listeners(cluster).All(listener => listener?.Authentication is null)
-        )
-            yield return Finding.Forbidden(Path, NeedsAuthentication);
-    }
-
     private static IEnumerable<Finding> CheckAnonymousListeners(KafkaCluster cluster, RuleInput input) =>
         cluster.Spec.Authorization is null
             ? []
@@ -128,25 +111,6 @@ internal static class AuthorizationRules
                             + "clients act as User:ANONYMOUS under the authorizer"
                     )
                 );
-
-    private static IEnumerable<Finding> CheckInternalTls(KafkaCluster cluster, RuleInput input)
-    {
-        if (cluster.Spec is { Authorization: not null, InternalTls: false })
-            yield return Finding.Forbidden(Path, NeedsInternalTls);
-    }
-
-    private static IEnumerable<Finding> CheckInternalTlsUnchanged(
-        KafkaCluster old,
-        KafkaCluster cluster,
-        RuleInput input
-    )
-    {
-        if (
-            old.Spec.InternalTls != cluster.Spec.InternalTls
-            && (old.Spec.Zookeeper ?? cluster.Spec.Zookeeper) is not null
-        )
-            yield return Finding.Forbidden(FieldPath.Spec.Field("internalTls"), CannotChange);
-    }
 
     private static IEnumerable<Finding> CheckCommonNames(KafkaCluster cluster, RuleInput input) =>
         from entry in SuperUsersOf(cluster)

@@ -10,8 +10,6 @@ internal static class QuorumRules
 {
     private const string MustBeOdd = "must be odd (1, 3, 5): ";
     private const string TwoVotersDetail = "two voters tolerate no failure";
-    private const string StaticQuorumDetail =
-        "a static quorum cannot be scaled; raise kraft.version to 1 with kafka-features.sh";
     private const string SplitDetail = "can be added only if both the controllers and the brokers have storage";
     private const string MergeDetail =
         "cannot be removed, because no broker is a voter; create a new cluster and move the data";
@@ -85,23 +83,23 @@ internal static class QuorumRules
                 CheckCombinedRoles
             )
             .ConcerningRestarts(),
-        Rule.Transition<KafkaCluster>(
-                "KC-007",
-                Severity.Deny,
-                "A static quorum cannot be scaled",
-                "With kraft.version 0, each node's configuration lists the voters. "
-                    + "Nodes with different lists could elect two leaders.",
-                CheckStaticQuorum
+        Rule.ForbidChange<KafkaCluster>(
+            "KC-007",
+            "A static quorum cannot be scaled",
+            "With kraft.version 0, each node's configuration lists the voters. "
+                + "Nodes with different lists could elect two leaders.",
+            (old, cluster) =>
+                old.Status?.QuorumVersion == 0
+                && (old.Spec.Controllers, cluster.Spec.Controllers) is ({ } before, { } after)
+                && before.Replicas != after.Replicas,
+            new CelConstraint(
+                "spec.controllers.replicas",
+                $"{SameSizeExpression} || !has(oldSelf.status) || !has(oldSelf.status.quorumVersion) || "
+                    + "oldSelf.status.quorumVersion != 0",
+                FieldErrorType.Forbidden,
+                "a static quorum cannot be scaled; raise kraft.version to 1 with kafka-features.sh"
             )
-            .InPolicy(
-                new CelConstraint(
-                    "spec.controllers.replicas",
-                    $"{SameSizeExpression} || !has(oldSelf.status) || !has(oldSelf.status.quorumVersion) || "
-                        + "oldSelf.status.quorumVersion != 0",
-                    FieldErrorType.Forbidden,
-                    StaticQuorumDetail
-                )
-            ),
+        ),
         Rule.Transition<KafkaCluster>(
                 "KC-008",
                 Severity.Deny,
@@ -199,16 +197,6 @@ internal static class QuorumRules
     }
 
     private static bool IsCombined(KafkaCluster cluster) => cluster.Spec is { Controllers: null, Zookeeper: null };
-
-    private static IEnumerable<Finding> CheckStaticQuorum(KafkaCluster old, KafkaCluster cluster, RuleInput input)
-    {
-        if (
-            old.Status?.QuorumVersion == 0
-            && (old.Spec.Controllers, cluster.Spec.Controllers) is ({ } before, { } after)
-            && before.Replicas != after.Replicas
-        )
-            yield return Finding.Forbidden(FieldPath.Spec.Field("controllers").Field("replicas"), StaticQuorumDetail);
-    }
 
     private static IEnumerable<Finding> CheckVoterChange(KafkaCluster old, KafkaCluster cluster, RuleInput input) =>
         (old.Spec.Controllers, cluster.Spec.Controllers) switch

@@ -10,7 +10,6 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 /// </summary>
 internal static class ZooKeeperRules
 {
-    private const string NotBoth = "cannot be combined with spec.controllers, which selects KRaft; remove one of them";
     private const string NotSupported = "does not support ZooKeeper; remove this field, or use a version before 4.0";
     private const string SizeIsFixed = "servers of a running ensemble cannot be added or removed yet";
     private const string MustBeOne = "must have exactly one volume";
@@ -66,21 +65,18 @@ internal static class ZooKeeperRules
                     Value = "self.spec.version",
                 }
             ),
-        Rule.State<KafkaCluster>(
-                "KC-111",
-                Severity.Deny,
-                "spec.zookeeper and spec.controllers are not both set",
-                "A cluster keeps its metadata either in ZooKeeper or in a KRaft quorum, and cannot use both.",
-                CheckSingleQuorum
+        Rule.Forbid<KafkaCluster>(
+            "KC-111",
+            "spec.zookeeper and spec.controllers are not both set",
+            "A cluster keeps its metadata either in ZooKeeper or in a KRaft quorum, and cannot use both.",
+            cluster => cluster.Spec is { Zookeeper: not null, Controllers: not null },
+            new CelConstraint(
+                "spec.zookeeper",
+                "!has(self.spec.zookeeper) || !has(self.spec.controllers)",
+                FieldErrorType.Forbidden,
+                "cannot be combined with spec.controllers, which selects KRaft; remove one of them"
             )
-            .InPolicy(
-                new CelConstraint(
-                    "spec.zookeeper",
-                    "!has(self.spec.zookeeper) || !has(self.spec.controllers)",
-                    FieldErrorType.Forbidden,
-                    NotBoth
-                )
-            ),
+        ),
         Rule.Transition<KafkaCluster>(
                 "KC-113",
                 Severity.Deny,
@@ -144,12 +140,6 @@ internal static class ZooKeeperRules
             && !KafkaVersions.IsOlder(version.Text, "4.0")
         )
             yield return Finding.Forbidden(Path, $"Kafka {version.Text} {NotSupported}");
-    }
-
-    private static IEnumerable<Finding> CheckSingleQuorum(KafkaCluster cluster, RuleInput input)
-    {
-        if (cluster.Spec is { Zookeeper: not null, Controllers: not null })
-            yield return Finding.Forbidden(Path, NotBoth);
     }
 
     private static IEnumerable<Finding> CheckSizeUnchanged(KafkaCluster old, KafkaCluster cluster, RuleInput input)

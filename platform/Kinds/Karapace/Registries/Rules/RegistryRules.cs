@@ -14,28 +14,20 @@ internal static class RegistryRules
 {
     private const int MinBrokersForRedundancy = 3;
 
-    private const string TopicIsImmutable = "is immutable, because the existing schema IDs would be lost";
-
-    private const string TlsRequired =
-        "basic authentication on an exposed registry requires TLS; set spec.tls or remove spec.expose";
-
     public static IEnumerable<Rule> All { get; } =
     [
-        Rule.Transition<SchemaRegistry>(
-                "SR-02",
-                Severity.Deny,
-                "The schemas topic is immutable",
-                "Existing records carry schema ids that are defined only in the old topic.",
-                CheckTopicUnchanged
+        Rule.ForbidChange<SchemaRegistry>(
+            "SR-02",
+            "The schemas topic is immutable",
+            "Existing records carry schema ids that are defined only in the old topic.",
+            (old, registry) => old.Spec.Topic != registry.Spec.Topic,
+            new CelConstraint(
+                "spec.topic",
+                "self.spec.topic == oldSelf.spec.topic",
+                FieldErrorType.Forbidden,
+                "is immutable, because the existing schema IDs would be lost"
             )
-            .InPolicy(
-                new CelConstraint(
-                    "spec.topic",
-                    "self.spec.topic == oldSelf.spec.topic",
-                    FieldErrorType.Forbidden,
-                    TopicIsImmutable
-                )
-            ),
+        ),
         Rule.State<SchemaRegistry>(
             "SR-02",
             Severity.Deny,
@@ -59,22 +51,19 @@ internal static class RegistryRules
                 CheckRedundancy
             )
             .ConcerningRestarts(),
-        Rule.State<SchemaRegistry>(
-                "SR-11",
-                Severity.Deny,
-                "An exposed registry with authentication uses TLS",
-                "Without TLS, passwords cross external networks in clear text.",
-                CheckPasswordsUseTls
+        Rule.Forbid<SchemaRegistry>(
+            "SR-11",
+            "An exposed registry with authentication uses TLS",
+            "Without TLS, passwords cross external networks in clear text.",
+            registry => registry.Spec is { Authentication: not null, Expose: not null, Tls: null },
+            new CelConstraint(
+                "spec.authentication",
+                "self.spec.?authentication.?type.orValue('none') == 'none' || "
+                    + "!has(self.spec.expose) || has(self.spec.tls)",
+                FieldErrorType.Forbidden,
+                "basic authentication on an exposed registry requires TLS; set spec.tls or remove spec.expose"
             )
-            .InPolicy(
-                new CelConstraint(
-                    "spec.authentication",
-                    "self.spec.?authentication.?type.orValue('none') == 'none' || "
-                        + "!has(self.spec.expose) || has(self.spec.tls)",
-                    FieldErrorType.Forbidden,
-                    TlsRequired
-                )
-            ),
+        ),
         TenantIsolationRules.ProtectState<SchemaRegistry>(
             "TN-10",
             "The tenant could read, replace or delete the schemas of all teams.",
@@ -85,16 +74,6 @@ internal static class RegistryRules
     ];
 
     private static FieldPath TopicPath => FieldPath.Spec.Field("topic");
-
-    private static IEnumerable<Finding> CheckTopicUnchanged(
-        SchemaRegistry old,
-        SchemaRegistry registry,
-        RuleInput input
-    )
-    {
-        if (old.Spec.Topic != registry.Spec.Topic)
-            yield return Finding.Forbidden(TopicPath, TopicIsImmutable);
-    }
 
     private static IEnumerable<Finding> CheckTopicIsUnique(SchemaRegistry registry, RuleInput input) =>
         input
@@ -140,11 +119,5 @@ internal static class RegistryRules
                 $"the registry has {Print.Count(registry.Spec.Replicas, "replica")} for {brokers} brokers; "
                     + "use at least 2, so that clients can look up schemas during a restart"
             );
-    }
-
-    private static IEnumerable<Finding> CheckPasswordsUseTls(SchemaRegistry registry, RuleInput input)
-    {
-        if (registry.Spec is { Authentication: not null, Expose: not null, Tls: null })
-            yield return Finding.Forbidden(FieldPath.Spec.Field("authentication"), TlsRequired);
     }
 }
