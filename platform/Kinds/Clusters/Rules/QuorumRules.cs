@@ -10,8 +10,6 @@ internal static class QuorumRules
 {
     private const string MustBeOdd = "must be odd (1, 3, 5): ";
     private const string TwoVotersDetail = "two voters tolerate no failure";
-    private const string StaticQuorumDetail =
-        "a static quorum cannot be scaled; raise kraft.version to 1 with kafka-features.sh";
     private const string SplitDetail = "can be added only if both the controllers and the brokers have storage";
     private const string MergeDetail =
         "cannot be removed, because no broker is a voter; create a new cluster and move the data";
@@ -85,23 +83,23 @@ internal static class QuorumRules
                 CheckCombinedRoles
             )
             .ConcerningRestarts(),
-        Rule.Transition<KafkaCluster>(
-                "KC-007",
-                Severity.Deny,
-                "A static quorum cannot be scaled",
-                "With kraft.version 0, each node's configuration lists the voters. "
-                    + "Nodes with different lists could elect two leaders.",
-                CheckStaticQuorum
+        Rule.ForbidChange<KafkaCluster>(
+            "KC-007",
+            "A static quorum cannot be scaled",
+            "With kraft.version 0, each node's configuration lists the voters. "
+                + "Nodes with different lists could elect two leaders.",
+            (old, cluster) =>
+                old.Status?.QuorumVersion == 0
+                && (old.Spec.Controllers, cluster.Spec.Controllers) is ({ } before, { } after)
+                && before.Replicas != after.Replicas,
+            new CelConstraint(
+                "spec.controllers.replicas",
+                $"{SameSizeExpression} || !has(oldSelf.status) || !has(oldSelf.status.quorumVersion) || "
+                    + "oldSelf.status.quorumVersion != 0",
+                FieldErrorType.Forbidden,
+                "a static quorum cannot be scaled; raise kraft.version to 1 with kafka-features.sh"
             )
-            .InPolicy(
-                new CelConstraint(
-                    "spec.controllers.replicas",
-                    $"{SameSizeExpression} || !has(oldSelf.status) || !has(oldSelf.status.quorumVersion) || "
-                        + "oldSelf.status.quorumVersion != 0",
-                    FieldErrorType.Forbidden,
-                    StaticQuorumDetail
-                )
-            ),
+        ),
         Rule.Transition<KafkaCluster>(
                 "KC-008",
                 Severity.Deny,
@@ -200,41 +198,17 @@ internal static class QuorumRules
 
     private static bool IsCombined(KafkaCluster cluster) => cluster.Spec is { Controllers: null, Zookeeper: null };
 
-    private static IEnumerable<Finding> CheckStaticQuorum(KafkaCluster old, KafkaCluster cluster, RuleInput input)
-    {
-        if (
-            old.Status?.QuorumVersion == 0
-            && (old.Spec.Controllers, cluster.Spec.Controllers) is ({ } before, { } after)
-            && before.Replicas != after.Replicas
-        )
-            yield return Finding.Forbidden(FieldPath.Spec.Field("controllers").Field("replicas"), StaticQuorumDetail);
-    }
-
     private static IEnumerable<Finding> CheckVoterChange(KafkaCluster old, KafkaCluster cluster, RuleInput input) =>
         (old.Spec.Controllers, cluster.Spec.Controllers) switch
         {
-            (null, null) => IsCombined(old)
-            && IsCombined(cluster)
-            && VoterChange.NeedsStorage(cluster.Spec.Brokers, old.Spec.Brokers.Replicas)
-                ?
-                [
-                    Finding.Invalid(
-                        FieldPath.Spec.Field("brokers").Field("replicas"),
-                        cluster.Spec.Brokers.Replicas,
-                        $"cannot change from {old.Spec.Brokers.Replicas}: {CombinedRolesDetail}"
-                    ),
-                ]
+            (null, null) => IsCombined(old) && IsCombined(cluster)
+                ? CheckScaling(NodeGroup.Brokers(cluster), old.Spec.Brokers.Replicas, CombinedRolesDetail)
                 : [],
-            ({ Replicas: var before }, { } after) => VoterChange.NeedsStorage(after, before)
-                ?
-                [
-                    Finding.Invalid(
-                        FieldPath.Spec.Field("controllers").Field("replicas"),
-                        after.Replicas,
-                        $"cannot change from {before}: {MinQuorumDetail}"
-                    ),
-                ]
-                : [],
+            ({ Replicas: var before }, not null) => CheckScaling(
+                NodeGroup.Controllers(cluster)!,
+                before,
+                MinQuorumDetail
+            ),
             // KC-112 checks a migration and its rollback.
             _ when old.Spec.Zookeeper is null != cluster.Spec.Zookeeper is null => [],
             (null, { Storage: not null }) when cluster.Spec.Brokers.Storage is not null => [],
@@ -242,4 +216,14 @@ internal static class QuorumRules
             _ when old.Status?.Voters?.Any(id => id < ClusterIdentity.ControllerIdOffset) == true => [],
             _ => [Finding.Forbidden(FieldPath.Spec.Field("controllers"), MergeDetail)],
         };
+
+    private static IEnumerable<Finding> CheckScaling(NodeGroup voters, int before, string detail)
+    {
+        if (VoterChange.NeedsStorage(voters.Role, before))
+            yield return Finding.Invalid(
+                voters.Path.Field("replicas"),
+                voters.Role.Replicas,
+                $"cannot change from {before}: {detail}"
+            );
+    }
 }
