@@ -89,7 +89,11 @@ internal sealed class PostponedRemovals(
             await FindSecretAsync(user.Key.Namespace, removal, cancellationToken) is { } secret
             && secret.IsOwnedBy(user.Uid)
         )
-            await kubernetes.SetMetadataAsync(secret, "ownerReferences", [], cancellationToken);
+            await kubernetes.ApplyAsync(
+                RetainedSecrets.Retain(secret, user.Key.Name),
+                ObjectWriter.Options,
+                cancellationToken
+            );
     }
 
     public async Task ContinueAsync(
@@ -140,15 +144,18 @@ internal sealed class PostponedRemovals(
 
         async Task FinishAsync(OperationPhase result, string? message)
         {
-            await DeleteSecretAsync(operation.Record, removal, cached, cancellationToken);
+            // A resource that has returned may not have written its Secret yet.
+            if (
+                !FindUsers(cluster, cached)
+                    .Any(user => user.Key == operation.Record.Resource && StoresCredentialIn(user, removal.Secret))
+            )
+                await DeleteSecretAsync(operation.Record, removal, cancellationToken);
             await operation.FinishAsync(result, message, cancellationToken);
         }
     }
 
-    private static bool WillAdopt(KafkaUser user, KubeObject secret) =>
-        user.Spec.Authentication is not null
-        && UserSecrets.KeyOf(user) == secret.Key
-        && UserSecrets.IsOwnedBy(user, secret);
+    private static bool StoresCredentialIn(KafkaUser user, string? secret) =>
+        user.Spec.Authentication is not null && UserSecrets.KeyOf(user).Name == secret;
 
     private static IEnumerable<KafkaUser> FindUsers(ResourceKey cluster, ObservedState cached) =>
         cached
@@ -181,18 +188,16 @@ internal sealed class PostponedRemovals(
             await histories.UpdateAsync(user, history => history.WithoutGenerated(), cancellationToken);
     }
 
-    /// <summary>Deletes the retained Secret, unless its user has returned and may not have written it yet.</summary>
+    /// <summary>Deletes the retained Secret, unless its resource has returned and owns it again.</summary>
     private async Task DeleteSecretAsync(
         KafkaOperation record,
         PostponedRemoval removal,
-        ObservedState cached,
         CancellationToken cancellationToken
     )
     {
         if (
             await FindSecretAsync(record.Resource.Namespace, removal, cancellationToken) is not { } secret
-            || !UserSecrets.IsRetainedFor(removal.UserName ?? record.Spec.Target, secret)
-            || FindUsers(record.Parent, cached).Any(user => WillAdopt(user, secret))
+            || RetainedSecrets.FormerOwnerOf(secret) != record.Resource.Name
         )
             return;
         using var writes = WriteScope.BeginOperation(record);

@@ -1,5 +1,4 @@
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -39,17 +38,8 @@ public static class ForeignObjects
         // The patch that detaches a pod names the new owner, and has no labels.
         if (hasLabel && (label is not null || claimants.Count == 0 || live.Key.Type == ResourceType.Pods))
             return false;
-        return desired is null ? !IsRetainedSecret(live) : !IsRestored(live, desired, claimants);
+        return desired is null ? RetainedSecrets.FormerOwnerOf(live) is null : !IsRestored(live, desired, claimants);
     }
-
-    /// <summary>
-    /// Returns whether a generated Secret has outlived its owner. A copy has the same labels, but another field manager.
-    /// </summary>
-    public static bool IsRetainedSecret(KubeObject live) =>
-        live.Key.Type == ResourceType.Secrets
-        && !OwnerReference.AllOf(live).Any()
-        && live.Label(ManagedBy) == MetadataKeys.FieldManager
-        && ManagedFields.AppliedByUs(live).Any();
 
     /// <summary>Returns the message for a foreign object, with the remedy.</summary>
     public static string Describe(KubeObject live, KubeObject? desired)

@@ -127,6 +127,9 @@ public static class MetadataKeys
     /// <summary>The annotation on a user's Secret with the start of that grace period.</summary>
     public const string RotatedAt = Prefix + "rotated-at";
 
+    /// <summary>The annotation on a Secret that has outlived its user. Its value is the name of that resource.</summary>
+    public const string RetainedFor = Prefix + "retained-for";
+
     /// <summary>The annotation on a user's Secret with the revision of its newest password.</summary>
     public const string PasswordRevision = Prefix + "password-revision";
 

@@ -30,9 +30,9 @@ public sealed partial class MetadataTests
         .. Keys("approved-by"),
         // It must survive a restore of a cluster without its status, because it says which ports the nodes use.
         .. Keys("security"),
-        // They change in the same write as the credential or the CA in a Secret.
+        // They change in the same write as the credential, the CA or the owner of a Secret.
         .. Keys("ca-rotated-for ca-trusted-since"),
-        .. Keys("password-revision previous-user-name rotated-at"),
+        .. Keys("password-revision previous-user-name retained-for rotated-at"),
         // The pod reads them.
         .. Keys("advertised rack"),
         // They say what one pod runs with, and end with that pod.

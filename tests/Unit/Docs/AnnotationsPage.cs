@@ -144,6 +144,11 @@ internal static class AnnotationsPage
             "PersistentVolumeClaim",
             "The number of brokers, and a hash of the configuration, with which a deleted cluster may return without an approval.",
         ],
+        [
+            "gitopskafka.io/retained-for",
+            "Secret of a KafkaUser",
+            "The KafkaUser that was removed with its cluster, and that gets this credential again if it returns.",
+        ],
         ["gitopskafka.io/rotated-at", "Secret of a KafkaUser", "The start of that grace period."],
         ["gitopskafka.io/password-revision", "Secret of a KafkaUser", "The revision of its newest password."],
         [

@@ -1,8 +1,6 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
@@ -35,22 +33,11 @@ public static class UserSecrets
 
     /// <summary>
     /// Returns whether a KafkaUser with this name owns the Secret, even if that KafkaUser has since been deleted and
-    /// recreated, or whether the Secret is retained for its user.
+    /// recreated.
     /// </summary>
     public static bool IsOwnedBy(KafkaUser user, KubeObject secret) =>
-        OwnersOf(secret).Any(owner => owner.Name == user.Metadata.Name) || IsRetainedFor(user.UserName, secret);
-
-    /// <summary>Returns whether a Secret has lost its owner, and has a credential of this user in Kafka.</summary>
-    public static bool IsRetainedFor(string userName, KubeObject secret)
-    {
-        if (!ForeignObjects.IsRetainedSecret(secret))
-            return false;
-        if (SecretText.Read(secret, UsernameFile) is { } name)
-            return RotationNames.IsNameOf(userName, name);
-        return userName.Length <= DistinguishedNames.MaxCommonNameLength
-            && SecretText.ReadCertificates(secret, CertificateFile) is [var certificate, ..]
-            && certificate.Subject == DistinguishedNames.FromCommonName(userName).Name;
-    }
+        OwnersOf(secret).Any(owner => owner.Name == user.Metadata.Name)
+        || RetainedSecrets.FormerOwnerOf(secret) == user.Metadata.Name;
 
     /// <summary>Returns whether a user neither stores its credential in a Secret nor reads its password there.</summary>
     public static bool IsUnused(KafkaUser user, string name) =>
@@ -90,6 +77,7 @@ public static class UserSecrets
         var annotations = new Dictionary<string, string>(user.Spec.Secret.Annotations, StringComparer.Ordinal);
         if (rotation is not null)
             annotations[MetadataKeys.Rotate] = rotation;
+        annotations.Remove(MetadataKeys.RetainedFor);
         annotations.Remove(MetadataKeys.PasswordRevision);
         var revision = credential is UserCredential.WithPassword password
             ? PasswordRevisions.OrDeclared(password.Revision, user.Spec.Authentication)

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -203,21 +204,29 @@ public sealed class UserLifecycleTests
             Assert.Equal(user.Generation, user.At("status", "observedGeneration")?.GetInt64());
         });
 
-    [Fact]
-    public void Secret_without_an_owner_is_retained_only_for_its_user_and_not_as_a_copy() =>
+    [Theory]
+    [InlineData("checkout", "orders", true)]
+    [InlineData("checkout-staging", "staging", false)]
+    public void Retained_Secret_belongs_only_to_its_former_resource(string name, string cluster, bool isOwner) =>
         _fixture.Run(async () =>
         {
             await _fixture.ApplyAsync(World.User());
-            Assert.False(UserSecrets.IsRetainedFor("checkout", (await _fixture.FindAsync(UserFixture.Secret))!));
+            var retention = RetainedSecrets.Retain((await _fixture.FindAsync(UserFixture.Secret))!, "checkout");
 
-            await _fixture.PatchAsync(UserFixture.Secret, """{"metadata": {"ownerReferences": null} }""");
+            var retained = await _fixture.Api.ApplyAsync(retention, ObjectWriter.Options, default);
 
-            var retained = (await _fixture.FindAsync(UserFixture.Secret))!;
-            Assert.True(UserSecrets.IsRetainedFor("checkout", retained));
-            Assert.False(UserSecrets.IsRetainedFor("billing", retained));
-            var copy = retained.ToNode();
-            copy["metadata"]!.AsObject().Remove("managedFields");
-            Assert.False(UserSecrets.IsRetainedFor("checkout", KubeObject.Of(ResourceType.Secrets, copy)));
+            var user = new KafkaUser
+            {
+                Kind = KafkaUser.KindName,
+                Metadata = new() { Name = name, Namespace = "streaming" },
+                Spec = new()
+                {
+                    ClusterRef = new() { Name = cluster },
+                    UserName = "checkout",
+                },
+            };
+            Assert.Empty(UserSecrets.OwnersOf(retained));
+            Assert.Equal(isOwner, UserSecrets.IsOwnedBy(user, retained));
         });
 
     [Fact]

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
@@ -37,17 +36,14 @@ internal static class Leftovers
             return WriteMatching
                 .OwnersInKubernetes(step.After, secret)
                 .Any(cluster => step.Active.Contains(cluster) || HasVolumes($"{cluster}"));
-        if (step.After.Get(secret).Field("metadata", "ownerReferences").Exists())
-            return false;
-        var name = ObjectName.Parse(secret);
+        var user = step.After.Get(secret).Text("metadata", "annotations", "gitopskafka.io/retained-for");
         return step
             .After.Under("kubernetes/KafkaOperation/")
             .Select(record => record.Value)
             .Any(record =>
                 record.Text("spec", "type") == "user-removal"
                 && record.Text("status", "phase") == "Waiting"
-                && record.Text("spec", "resource")?.Split('/')[1] == name.Scope
-                && JsonElement.Parse(record.Text("status", "state") ?? "{}").Text("secret") == name.Name
+                && record.Text("spec", "resource") == $"KafkaUser/{ObjectName.Parse(secret).Scope}/{user}"
                 && HasVolumes(record.Text("spec", "parent"))
             );
 
