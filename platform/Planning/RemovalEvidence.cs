@@ -26,9 +26,9 @@ public sealed record RemovalEvidence(
 
     internal bool ShowsRemovalOf(KubeObject live)
     {
-        // A restore without the status loses the file, which may be in this entry.
+        // The file may be in this entry, because a restore can lose its record, and a crash can leave the previous one.
         var applied = live.Annotation(MetadataKeys.Commit);
-        if (applied is not null && AppliedManifest.StoredIn(live) is null)
+        if (applied is not null && AppliedManifest.Of(live) is null)
             return false;
 
         // Earlier releases recorded no file, and the record of a move can be late, so another path proves nothing.

@@ -17,6 +17,19 @@ public sealed class RemovalEvidenceTests
     }
 
     [Fact]
+    public void Resource_with_the_record_of_its_previous_manifest_never_counts_as_removed()
+    {
+        var world = new World().Has(World.Topic(), json =>
+        {
+            var record = json["status"]![AppliedManifest.Field]!;
+            record["manifestHash"] = "previous";
+            record["file"] = "topics/orders.yaml";
+        });
+
+        Assert.False(Evidence.ShowsRemovalOf(world.GetLive(World.OrdersTopic)));
+    }
+
+    [Fact]
     public void Resource_that_was_restored_without_its_status_never_counts_as_removed()
     {
         var world = new World().Has(World.Topic(), json => json.Remove("status"));
