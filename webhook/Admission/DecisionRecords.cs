@@ -15,7 +15,7 @@ internal static class DecisionRecords
     {
         if (
             request is not { Operation: Operation.Update, SubResource: "" }
-            || MetadataKeys.IsAutomated(request.FieldManager)
+            || (MetadataKeys.IsAutomated(request.FieldManager) && !OperationRecords.IsWrittenBy(request))
         )
             yield break;
         if (ApproverOf(request) is { } approver)

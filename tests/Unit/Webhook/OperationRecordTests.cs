@@ -38,6 +38,21 @@ public sealed class OperationRecordTests
     }
 
     [Theory]
+    [InlineData(Approval, "1:ada")]
+    [InlineData(Cancellation, "ada")]
+    public void Field_manager_of_a_worker_does_not_hide_the_user(string decision, string recorded)
+    {
+        var json = JsonNode.Parse(Update(RecordOf(decision)))!;
+        json["request"]!["options"] = new JsonObject { ["fieldManager"] = "gitopskafka-script" };
+        var review = Encoding.UTF8.GetBytes(json.ToJsonString());
+
+        var response = AdmissionReviewer.ReviewForDefaults(new ReadOnlySequence<byte>(review)).ResponseJson();
+
+        var patch = JsonNode.Parse(response.GetProperty("patch").GetBytesFromBase64())!;
+        Assert.Equal(recorded, (string?)patch[0]!["value"]);
+    }
+
+    [Theory]
     [InlineData(Cancellation, "ada", true)]
     [InlineData(Cancellation, "bob", false)]
     [InlineData("", "ada", false)]
