@@ -13,4 +13,6 @@ public static class ByteSize
             bytes /= 1024;
         return $"{bytes:0.#} {Units[unit]}";
     }
+
+    public static string FormatRate(double bytesPerSecond) => $"{Format(bytesPerSecond)}/s";
 }

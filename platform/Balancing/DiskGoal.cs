@@ -9,12 +9,7 @@ internal static class DiskGoal
     /// <returns>Whether any replica moved.</returns>
     public static bool Improve(MoveDraft draft)
     {
-        var isDue = draft.NeedsBalancing(
-            broker => draft.Current.Bytes[broker],
-            draft.ByteShare,
-            draft.Tolerance.Bytes,
-            draft.Tolerance.MinBytes
-        );
+        var isDue = draft.NeedsBalancing(LoadMeasure.Bytes(draft));
         return BrokerPairs.Improve(
             draft,
             draft.ByteSurplus,

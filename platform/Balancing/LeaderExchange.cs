@@ -43,14 +43,7 @@ internal static class LeaderExchange
     /// <returns>Whether any leader changed.</returns>
     public static bool BalanceRates(MoveDraft draft)
     {
-        if (
-            !draft.NeedsBalancing(
-                broker => draft.Current.Rate[broker],
-                _ => draft.RateShare,
-                draft.Tolerance.BytesPerSecond,
-                MinRate
-            )
-        )
+        if (!draft.NeedsBalancing(LoadMeasure.Rate(draft)))
             return false;
         var share = draft.RateShare;
         var tolerated = Math.Max(MinRate, share * draft.Tolerance.BytesPerSecond);

@@ -10,14 +10,7 @@ internal static class LeaderGoal
     /// <returns>Whether any leader changed.</returns>
     public static bool Improve(MoveDraft draft)
     {
-        if (
-            !draft.NeedsBalancing(
-                broker => draft.Current.Leaders[broker],
-                _ => draft.LeaderShare,
-                draft.Tolerance.Counts,
-                minDeviation: 1
-            )
-        )
+        if (!draft.NeedsBalancing(LoadMeasure.Leaders(draft)))
             return false;
         var graph = new LeaderGraph(draft);
         var changed = false;

@@ -59,19 +59,8 @@ internal sealed class MoveDraft
     /// Returns whether a goal must act. A request to drain or fill brokers is always completed. A rebalance acts only
     /// if a broker is outside the tolerance.
     /// </summary>
-    /// <param name="value">Returns the current value of a broker.</param>
-    /// <param name="share">Returns the desired value of a broker.</param>
-    /// <param name="minDeviation">The deviation that is always tolerated.</param>
-    public bool NeedsBalancing(
-        Func<int, double> value,
-        Func<int, double> share,
-        double tolerance,
-        double minDeviation
-    ) =>
-        !_isRebalance
-        || Index.EligibleBrokers.Any(broker =>
-            Math.Abs(value(broker) - share(broker)) > Math.Max(minDeviation, tolerance * share(broker))
-        );
+    public bool NeedsBalancing(LoadMeasure measure) =>
+        !_isRebalance || Index.EligibleBrokers.Any(measure.ExceedsTolerance);
 
     /// <summary>Returns the number of replicas of a topic that a broker should hold.</summary>
     public double TopicShare(int topic, int broker) => _topicReplicas[topic] * Shares[broker] / _totalReplicas;

@@ -63,45 +63,27 @@ internal static class MoveReasons
         + $"{draft.TopicLeaderShare(topic):0.#}";
 
     public static string Bytes(MoveDraft draft, int from, int to) =>
-        DescribeImbalance(
-            draft,
-            from,
-            to,
-            draft.ByteShare,
-            draft.Initial.Bytes,
-            draft.Current.Bytes,
-            "hold",
-            ByteSize.Format
-        );
+        DescribeImbalance(draft, from, to, LoadMeasure.Bytes(draft), draft.Initial.Bytes, "hold", ByteSize.Format);
 
     public static string Rate(MoveDraft draft, int from, int to) =>
-        DescribeImbalance(
-            draft,
-            from,
-            to,
-            _ => draft.RateShare,
-            draft.Initial.Rate,
-            draft.Current.Rate,
-            "serve",
-            value => ByteSize.Format(value) + "/s"
-        );
+        DescribeImbalance(draft, from, to, LoadMeasure.Rate(draft), draft.Initial.Rate, "serve", ByteSize.FormatRate);
 
     /// <summary>Describes the broker that is farther from its share.</summary>
     private static string DescribeImbalance(
         MoveDraft draft,
         int from,
         int to,
-        Func<int, double> share,
+        LoadMeasure measure,
         long[] before,
-        long[] current,
         string verb,
         Func<double, string> format
     )
     {
-        var broker = share(to) - current[to] > current[from] - share(from) ? to : from;
+        var (load, share) = (measure.Load, measure.Share);
+        var broker = share(to) - load(to) > load(from) - share(from) ? to : from;
         var wasImbalanced = broker == to ? before[to] < share(to) : before[from] > share(from);
         return $"broker {draft.Index.BrokerIds[broker]} {(wasImbalanced ? verb + "s" : "would " + verb)} "
-            + $"{format(wasImbalanced ? before[broker] : current[broker])}, but its share is "
+            + $"{format(wasImbalanced ? before[broker] : load(broker))}, but its share is "
             + $"{format(share(broker))}";
     }
 }

@@ -12,12 +12,7 @@ internal static class ReplicaGoal
     /// <returns>Whether any replica moved.</returns>
     public static bool Improve(MoveDraft draft)
     {
-        var isDue = draft.NeedsBalancing(
-            broker => draft.Current.ReplicaCount(broker),
-            broker => draft.Shares[broker],
-            draft.Tolerance.Counts,
-            minDeviation: 1
-        );
+        var isDue = draft.NeedsBalancing(LoadMeasure.Replicas(draft));
         return BrokerPairs.Improve(draft, draft.ReplicaSurplus, IsUneven, TryMove, Epsilon);
 
         bool IsUneven(int from, int to) => draft.ReplicaSurplus(from) - draft.ReplicaSurplus(to) > 1 + Epsilon;

@@ -24,45 +24,19 @@ public sealed class Skew
     public static ImmutableArray<Skew> OfBrokers(Placement placement, BalanceTolerance tolerance)
     {
         var draft = new MoveDraft(Balancer.WithoutCanary(placement), BalanceRequest.Rebalance, tolerance);
-        var load = draft.Current;
         return
         [
-            new(
-                "disk usage",
-                Holders(broker => load.Bytes[broker], draft.ByteShare, tolerance.Bytes, tolerance.MinBytes),
-                "holds",
-                ByteSize.Format
-            ),
-            new(
-                "traffic",
-                Holders(
-                    broker => load.Rate[broker],
-                    _ => draft.RateShare,
-                    tolerance.BytesPerSecond,
-                    LeaderExchange.MinRate
-                ),
-                "serves",
-                rate => $"{ByteSize.Format(rate)}/s"
-            ),
-            new(
-                "leaders",
-                Holders(broker => load.Leaders[broker], _ => draft.LeaderShare, tolerance.Counts, 1),
-                "leads",
-                count => $"{count:0.#} partitions"
-            ),
+            new("disk usage", Holders(LoadMeasure.Bytes(draft)), "holds", ByteSize.Format),
+            new("traffic", Holders(LoadMeasure.Rate(draft)), "serves", ByteSize.FormatRate),
+            new("leaders", Holders(LoadMeasure.Leaders(draft)), "leads", count => $"{count:0.#} partitions"),
         ];
 
-        IEnumerable<Holder> Holders(
-            Func<int, double> value,
-            Func<int, double> share,
-            double fraction,
-            double minimum
-        ) =>
+        IEnumerable<Holder> Holders(LoadMeasure measure) =>
             draft.Index.EligibleBrokers.Select(broker => new Holder(
                 $"broker {draft.Index.BrokerIds[broker]}",
-                value(broker),
-                share(broker),
-                Math.Max(minimum, fraction * share(broker))
+                measure.Load(broker),
+                measure.Share(broker),
+                measure.Tolerated(broker)
             ));
     }
 
