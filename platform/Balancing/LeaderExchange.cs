@@ -59,7 +59,9 @@ internal static class LeaderExchange
             var targetRate = Math.Max(minGain, Math.Min(Surplus(from), -Surplus(to)));
             if (RateExchange.Find(draft, from, to, targetRate, minGain) is not { } swap)
                 return false;
-            Exchange(draft, swap.Fast, from, swap.Slow, to, MoveReasons.Rate(draft, from, to));
+            var reason = MoveReasons.Rate(draft, from, to);
+            draft.SetLeader(swap.Fast, to, reason);
+            draft.SetLeader(swap.Slow, from, reason);
             return true;
         }
     }
@@ -103,23 +105,11 @@ internal static class LeaderExchange
                 .ToList();
             if (outgoing is not [var outgoingPartition] || incoming is not [var incomingPartition])
                 continue;
-            Exchange(draft, outgoingPartition, from, incomingPartition, to, reason);
+            draft.SetLeader(outgoingPartition, to, reason);
+            draft.SetLeader(incomingPartition, from, reason);
             return true;
         }
 
         return false;
-    }
-
-    private static void Exchange(
-        MoveDraft draft,
-        int outgoingPartition,
-        int from,
-        int incomingPartition,
-        int to,
-        string reason
-    )
-    {
-        draft.SetLeader(outgoingPartition, to, reason);
-        draft.SetLeader(incomingPartition, from, reason);
     }
 }
