@@ -36,19 +36,9 @@ internal sealed class CertificateMetrics
 
     public void Remove(ResourceKey cluster) => _clusters.TryRemove(cluster, out _);
 
-    private IEnumerable<Measurement<double>> Measure()
-    {
-        var now = _time.GetUtcNow();
-        return
-        [
-            .. from cluster in _clusters
-            from expiry in cluster.Value.Expiries
-            select new Measurement<double>(
-                (expiry.NotAfter - now).TotalSeconds,
-                new("namespace", cluster.Key.Namespace),
-                new("cluster", cluster.Key.Name),
-                new("certificate", expiry.Name)
-            ),
-        ];
-    }
+    private IEnumerable<Measurement<double>> Measure() =>
+        from cluster in _clusters
+        from expiry in cluster.Value.Expiries
+        let remaining = expiry.NotAfter - _time.GetUtcNow()
+        select ClusterSeries.Of(cluster.Key, remaining.TotalSeconds, ("certificate", expiry.Name));
 }

@@ -31,33 +31,33 @@ internal sealed class HealthMetrics
         var meter = meters.Create(Name);
         meter.CreateObservableGauge(
             "gitopskafka.cluster.condition",
-            () => Measure(cluster => MeasureConditions(cluster.Results)),
+            MeasureConditions,
             description: "1 for the current status of a cluster condition, 0 for the other statuses"
         );
         meter.CreateObservableGauge(
             "gitopskafka.cluster.nodes",
-            () => Measure(cluster => MeasureNodes(cluster.Figures)),
+            () => Measure("state", CountNodes),
             description: "Desired nodes of a cluster, by state"
         );
         meter.CreateObservableGauge(
             "gitopskafka.cluster.partitions",
-            () => Measure(cluster => MeasurePartitions(cluster.Figures)),
+            () => Measure("state", CountPartitions),
             description: "Partitions of a cluster, in total and by unhealthy state"
         );
         meter.CreateObservableGauge(
             "gitopskafka.cluster.voter.lag",
-            () => Measure(cluster => MeasureByNode(cluster.Figures.VoterLag)),
+            () => Measure("node", figures => figures.VoterLag),
             description: "Metadata records by which a voter lags"
         );
         meter.CreateObservableGauge(
             "gitopskafka.cluster.disk.used.ratio",
-            () => Measure(cluster => MeasureByNode(cluster.Figures.DiskUsage)),
+            () => Measure("node", figures => figures.DiskUsage),
             "1",
             "Used fraction of a broker's fullest log directory file system"
         );
         meter.CreateObservableGauge(
             "gitopskafka.cluster.disk.until_full",
-            () => Measure(cluster => MeasureByNode(cluster.Figures.SecondsUntilFull)),
+            () => Measure("node", figures => figures.SecondsUntilFull),
             "s",
             "Time until a volume of a broker is full at the rate of the last hour. Absent if none is filling"
         );
@@ -78,18 +78,14 @@ internal sealed class HealthMetrics
 
     public void Remove(ResourceKey cluster) => _clusters.TryRemove(cluster, out _);
 
+    /// <param name="selector">Returns the values of one cluster, by the value of the label.</param>
     private IEnumerable<Measurement<double>> Measure(
-        Func<
-            (HealthMeasurements Figures, ImmutableArray<CheckResult> Results),
-            IEnumerable<(double Value, KeyValuePair<string, object?>[] Labels)>
-        > selector
+        string label,
+        Func<HealthMeasurements, IReadOnlyDictionary<string, double>> selector
     ) =>
         from cluster in _clusters
-        from measured in selector(cluster.Value)
-        select new Measurement<double>(
-            measured.Value,
-            [new("namespace", cluster.Key.Namespace), new("cluster", cluster.Key.Name), .. measured.Labels]
-        );
+        from series in selector(cluster.Value.Figures)
+        select ClusterSeries.Of(cluster.Key, series.Value, (label, series.Key));
 
     private IEnumerable<Measurement<double>> MeasureActions() =>
         from cluster in _clusters.Keys
@@ -98,47 +94,30 @@ internal sealed class HealthMetrics
         where live is not null
         from action in AutomationStatus.Of(live)?.Actions ?? []
         where action.State != ActionState.Requested
-        select new Measurement<double>(
-            1,
-            Labels(
-                ("namespace", cluster.Namespace),
-                ("cluster", cluster.Name),
-                ("feature", $"{action.Feature}"),
-                ("state", $"{action.State}")
-            )
-        );
+        select ClusterSeries.Of(cluster, 1, ("feature", $"{action.Feature}"), ("state", $"{action.State}"));
 
     private IEnumerable<Measurement<double>> MeasureResources() =>
         from resources in _caches.IsSynced ? ReadyCount.Of(new ObservedState(_caches.Observe())) : []
-        select new Measurement<double>(resources.Count, Labels(("kind", resources.Kind), ("ready", resources.Ready)));
+        select new Measurement<double>(resources.Count, new("kind", resources.Kind), new("ready", resources.Ready));
 
-    private static IEnumerable<(double, KeyValuePair<string, object?>[])> MeasureConditions(
-        ImmutableArray<CheckResult> results
-    ) =>
-        from result in results
+    private IEnumerable<Measurement<double>> MeasureConditions() =>
+        from cluster in _clusters
+        from result in cluster.Value.Results
         from status in Statuses
-        select (result.Status == status ? 1.0 : 0, Labels(("condition", result.Type), ("status", status)));
+        let value = result.Status == status ? 1 : 0
+        select ClusterSeries.Of(cluster.Key, value, ("condition", result.Type), ("status", status));
 
-    private static IEnumerable<(double, KeyValuePair<string, object?>[])> MeasureNodes(HealthMeasurements figures) =>
-        [(figures.ReadyNodes, Labels(("state", "ready"))), (figures.UnreadyNodes, Labels(("state", "unready")))];
+    private static Dictionary<string, double> CountNodes(HealthMeasurements figures) =>
+        new() { ["ready"] = figures.ReadyNodes, ["unready"] = figures.UnreadyNodes };
 
-    private static IEnumerable<(double, KeyValuePair<string, object?>[])> MeasurePartitions(
-        HealthMeasurements figures
-    ) =>
+    private static Dictionary<string, double> CountPartitions(HealthMeasurements figures) =>
         figures.Partitions is not { } counts
             ? []
-            :
-            [
-                (counts.Total, Labels(("state", "all"))),
-                (counts.Offline, Labels(("state", "offline"))),
-                (counts.UnderMinIsr, Labels(("state", "under_min_isr"))),
-                (counts.UnderReplicated, Labels(("state", "under_replicated"))),
-            ];
-
-    private static IEnumerable<(double, KeyValuePair<string, object?>[])> MeasureByNode(
-        ImmutableSortedDictionary<string, double> values
-    ) => values.Select(value => (value.Value, Labels(("node", value.Key))));
-
-    private static KeyValuePair<string, object?>[] Labels(params (string Name, string Value)[] labels) =>
-        [.. labels.Select(label => new KeyValuePair<string, object?>(label.Name, label.Value))];
+            : new Dictionary<string, double>
+            {
+                ["all"] = counts.Total,
+                ["offline"] = counts.Offline,
+                ["under_min_isr"] = counts.UnderMinIsr,
+                ["under_replicated"] = counts.UnderReplicated,
+            };
 }

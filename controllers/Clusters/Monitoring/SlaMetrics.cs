@@ -69,52 +69,29 @@ internal sealed class SlaMetrics
         );
     }
 
-    private IEnumerable<(ClusterProbes Probes, SlaReport Report)> Reports()
+    private IEnumerable<Measurement<double>> Measure(Func<ClusterProbes, SlaReport, double?> selector)
     {
         foreach (var probes in _recorder.All)
         {
-            if (probes.Report is { } report)
-                yield return (probes, report);
-        }
-    }
-
-    private IEnumerable<Measurement<double>> Measure(Func<ClusterProbes, SlaReport, double?> selector)
-    {
-        foreach (var (probes, report) in Reports())
-        {
-            if (selector(probes, report) is { } value)
-                yield return MeasurementOf(probes, value);
+            if (probes.Report is { } report && selector(probes, report) is { } value)
+                yield return ClusterSeries.Of(probes.Cluster, value);
         }
     }
 
     private IEnumerable<Measurement<double>> MeasureBudgets() =>
-        from cluster in Reports()
-        from budget in cluster.Report.Budgets
-        select MeasurementOf(cluster.Probes, budget.Remaining, ("objective", SlaText.Name(budget.Indicator)));
+        from probes in _recorder.All
+        from budget in probes.Report?.Budgets ?? []
+        select ClusterSeries.Of(probes.Cluster, budget.Remaining, ("objective", SlaText.Name(budget.Indicator)));
 
     private IEnumerable<Measurement<double>> MeasureBurnRates() =>
-        from cluster in Reports()
-        from budget in cluster.Report.Budgets
+        from probes in _recorder.All
+        from budget in probes.Report?.Budgets ?? []
+        let objective = SlaText.Name(budget.Indicator)
         from rate in budget.BurnRates
-        select MeasurementOf(
-            cluster.Probes,
+        select ClusterSeries.Of(
+            probes.Cluster,
             rate.Value,
-            ("objective", SlaText.Name(budget.Indicator)),
+            ("objective", objective),
             ("window", SlaText.Period(rate.Key))
         );
-
-    private static Measurement<double> MeasurementOf(
-        ClusterProbes probes,
-        double value,
-        params (string Name, string Value)[] labels
-    )
-    {
-        KeyValuePair<string, object?>[] tags =
-        [
-            new("namespace", probes.Cluster.Namespace),
-            new("cluster", probes.Cluster.Name),
-            .. labels.Select(label => new KeyValuePair<string, object?>(label.Name, label.Value)),
-        ];
-        return new Measurement<double>(value, tags);
-    }
 }
