@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rules;
 
@@ -46,23 +45,10 @@ internal sealed class MoveReporter(OutcomeReporter reporter, TimeProvider time)
         var (done, total) = isCopying
             ? (run.Moves.Total - statistics.Partitions, run.Moves.Total)
             : (moves.Length, moves.Length);
-        PlatformEvent[] events =
-        [
-            .. moves
-                .Chunk(MaxMovesPerEvent)
-                .Select(chunk => new PlatformEvent.ChangeProgressed(
-                    run.Request.ChangeId,
-                    run.Request.Resource,
-                    step,
-                    done,
-                    total
-                )
-                {
-                    Moves = [.. chunk],
-                }),
-        ];
+        var progress = run.ProgressOf(step, done, total);
+        var events = moves.Chunk(MaxMovesPerEvent).Select(chunk => progress with { Moves = [.. chunk] }).ToList();
         run.Moves.ReportedAt = time.GetTimestamp();
-        await reporter.ReportProgressAsync(run.Request, live, events, $"{step}: {text}", cancellationToken);
+        await reporter.ReportProgressAsync(live, events, $"{step}: {text}", cancellationToken);
     }
 
     /// <summary>
@@ -80,6 +66,7 @@ internal sealed class MoveReporter(OutcomeReporter reporter, TimeProvider time)
             return;
         run.Moves.ReportedAt = time.GetTimestamp();
         var (done, copying) = run.Moves.Measure(statistics, time);
-        await reporter.ReportCopyProgressAsync(run.Request, step, done, run.Moves.Total, copying, cancellationToken);
+        var progress = run.ProgressOf(step, done, run.Moves.Total) with { Copying = copying };
+        await reporter.ReportCopyProgressAsync(progress, cancellationToken);
     }
 }

@@ -64,34 +64,22 @@ internal sealed class OutcomeReporter(
     }
 
     public Task ReportProgressAsync(
-        PlatformEvent.ChangeRequested request,
         KubeObject? live,
-        string step,
-        int done,
-        int total,
+        PlatformEvent.ChangeProgressed progress,
         CancellationToken cancellationToken
-    ) =>
-        ReportProgressAsync(
-            request,
-            live,
-            [new PlatformEvent.ChangeProgressed(request.ChangeId, request.Resource, step, done, total)],
-            $"{step} ({done} of {total})",
-            cancellationToken
-        );
+    ) => ReportProgressAsync(live, [progress], progress.Describe(), cancellationToken);
 
-    /// <param name="progress">The events for the audit log. There are several if one event would be too large.</param>
+    /// <param name="progress">The events for the audit log: one, or several if one event would be too large.</param>
     /// <param name="text">The same progress as one line, for the status and the Kubernetes event.</param>
     public async Task ReportProgressAsync(
-        PlatformEvent.ChangeRequested request,
         KubeObject? live,
-        IReadOnlyList<PlatformEvent> progress,
+        IReadOnlyList<PlatformEvent.ChangeProgressed> progress,
         string text,
         CancellationToken cancellationToken
     )
     {
-        workTracker.Set(request.Resource, new Work(text));
-        if (progress is [PlatformEvent.ChangeProgressed first, ..])
-            StepTrace.AddProgress(first);
+        workTracker.Set(progress[0].Resource, new Work(text));
+        StepTrace.AddProgress(progress[0]);
         await publisher.PublishAsync(progress, cancellationToken);
         await events.RecordAsync(live, "Progressing", text, isWarning: false, cancellationToken);
     }
@@ -100,23 +88,8 @@ internal sealed class OutcomeReporter(
     /// Reports copy progress only in the audit log. The status has its own text for it, and Kubernetes would store an
     /// event for each report.
     /// </summary>
-    public Task ReportCopyProgressAsync(
-        PlatformEvent.ChangeRequested request,
-        string step,
-        int done,
-        int total,
-        CopyProgressData copying,
-        CancellationToken cancellationToken
-    ) =>
-        publisher.PublishAsync(
-            [
-                new PlatformEvent.ChangeProgressed(request.ChangeId, request.Resource, step, done, total)
-                {
-                    Copying = copying,
-                },
-            ],
-            cancellationToken
-        );
+    public Task ReportCopyProgressAsync(PlatformEvent.ChangeProgressed progress, CancellationToken cancellationToken) =>
+        publisher.PublishAsync([progress], cancellationToken);
 
     /// <summary>
     /// Returns whether the progress of a run may be reported again. Measuring it is only worthwhile then.

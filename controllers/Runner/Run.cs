@@ -53,6 +53,10 @@ internal abstract class Run(RunContext context)
     public IEnumerable<T> Written<T>()
         where T : Effect => _written.OfType<T>();
 
+    /// <summary>Returns the event that reports a step of this change.</summary>
+    public PlatformEvent.ChangeProgressed ProgressOf(string step, int done, int total) =>
+        new(Request.ChangeId, Request.Resource, step, done, total);
+
     public void Record(Effect effect)
     {
         _written.Add(effect);

@@ -3,7 +3,6 @@ using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
@@ -173,10 +172,7 @@ internal sealed class DynamicSettingsStep(
         {
             // The outcome lists the write too, but it may follow days later, or come from another worker.
             if (!run.Request.Effects.Any(requested => requested.Describes(effect)))
-                await publisher.PublishAsync(
-                    [new PlatformEvent.ChangeProgressed(run.Request.ChangeId, run.Request.Resource, description, 0, 1)],
-                    CancellationToken.None
-                );
+                await publisher.PublishAsync([run.ProgressOf(description, 0, 1)], CancellationToken.None);
             await events.RecordAsync(run.Live, "SettingsTold", description, isWarning: false, cancellationToken);
         }
 

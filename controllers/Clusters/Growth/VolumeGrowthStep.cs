@@ -81,7 +81,7 @@ internal sealed class VolumeGrowthStep(
         if (hasWritten)
         {
             run.RecordOnce(effect);
-            await reporter.ReportProgressAsync(run.Request, live, effect.Describe(), 0, 1, cancellationToken);
+            await reporter.ReportProgressAsync(live, run.ProgressOf(effect.Describe(), 0, 1), cancellationToken);
             return null;
         }
 
@@ -133,7 +133,7 @@ internal sealed class VolumeGrowthStep(
             var step = $"restart {node.Name} because of its expanded volume";
             var deletion = new PodDeletion(EffectClass.Reversible, [node.Pod!])
             {
-                BeforeAsync = () => reporter.ReportProgressAsync(run.Request, live, step, 1, 1, cancellationToken),
+                BeforeAsync = () => reporter.ReportProgressAsync(live, run.ProgressOf(step, 1, 1), cancellationToken),
                 OnDeleted = pod => run.RecordOnce(new Effect.DeleteObject(key, pod.Uid)),
             };
             // The request stays open, because the pod would otherwise keep causing new ones with its last message.

@@ -92,7 +92,7 @@ internal sealed class NodeReplacementStep(
 
         var replacement = NodeReplacement.Of(node);
         await operation.CommitAsync(replacement, cancellationToken);
-        await reporter.ReportProgressAsync(run.Request, live, EffectOf(run).Describe(), 0, 1, cancellationToken);
+        await reporter.ReportProgressAsync(live, run.ProgressOf(EffectOf(run).Describe(), 0, 1), cancellationToken);
         return await DeleteAsync(run, operation, node, replacement, cancellationToken);
     }
 

@@ -47,11 +47,8 @@ internal sealed class RemountStep(
                     await operation.StartAsync(cancellationToken);
                     if (run.ReportedRestarts.Add(pod.Uid))
                         await reporter.ReportProgressAsync(
-                            run.Request,
                             live,
-                            effect.Describe(),
-                            0,
-                            1,
+                            run.ProgressOf(effect.Describe(), 0, 1),
                             cancellationToken
                         );
                 },

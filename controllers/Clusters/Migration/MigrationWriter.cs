@@ -22,7 +22,7 @@ internal sealed class MigrationWriter(ObjectWriter writer, PodGate pods, Outcome
         var next = current with { Phase = phase, Step = current.Step + 1, Since = now };
         var step = $"enter the migration phase {phase}";
         var (done, total) = run.Restarts.EndPhase(run.Snapshot);
-        await reporter.ReportProgressAsync(run.Request, live, step, done, total, cancellationToken);
+        await reporter.ReportProgressAsync(live, run.ProgressOf(step, done, total), cancellationToken);
         await writer.WriteAsync(MigrationPlanning.ToWrite(run.Cluster, next, live, run.Observed), cancellationToken);
         run.CompletedSteps.Add(step);
         return new ClusterStepResult.Replan();

@@ -182,17 +182,7 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
         CancellationToken cancellationToken
     )
     {
-        var request = run.Request;
-        var progress = new PlatformEvent.ChangeProgressed(
-            request.ChangeId,
-            request.Resource,
-            text,
-            step.Done,
-            step.Total
-        )
-        {
-            Pause = pause,
-        };
-        return reporter.ReportProgressAsync(request, run.Live, [progress], progress.Describe(), cancellationToken);
+        var progress = run.ProgressOf(text, step.Done, step.Total) with { Pause = pause };
+        return reporter.ReportProgressAsync(run.Live, progress, cancellationToken);
     }
 }

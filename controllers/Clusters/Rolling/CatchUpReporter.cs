@@ -26,14 +26,11 @@ internal sealed class CatchUpReporter(IKafkaAdminProvider kafka, OutcomeReporter
             && await run.CatchUp.MeasureAsync(kafka.For(run.Cluster.Key), health, time, cancellationToken)
                 is { } copying
         )
-            await reporter.ReportCopyProgressAsync(
-                run.Request,
-                "wait for replicas to catch up",
-                restarted,
-                run.Restarts.Total,
-                copying,
-                cancellationToken
-            );
+        {
+            var progress = run.ProgressOf("wait for replicas to catch up", restarted, run.Restarts.Total);
+            await reporter.ReportCopyProgressAsync(progress with { Copying = copying }, cancellationToken);
+        }
+
         return run.CatchUp.AddProgressTo(wait);
     }
 }

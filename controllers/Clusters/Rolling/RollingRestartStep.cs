@@ -3,7 +3,6 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
@@ -163,23 +162,8 @@ internal sealed class RollingRestartStep(
             restarted++;
             if (!run.ReportedRestarts.Add(pod.Uid))
                 continue;
-            var progress = new PlatformEvent.ChangeProgressed(
-                run.Request.ChangeId,
-                run.Request.Resource,
-                DescribeRestart(run, restart, pod),
-                restarted,
-                run.Restarts.Total
-            )
-            {
-                RestartedPod = pod.Name,
-            };
-            await reporter.ReportProgressAsync(
-                run.Request,
-                run.Live,
-                [progress],
-                progress.Describe(),
-                cancellationToken
-            );
+            var progress = run.ProgressOf(DescribeRestart(run, restart, pod), restarted, run.Restarts.Total);
+            await reporter.ReportProgressAsync(run.Live, progress with { RestartedPod = pod.Name }, cancellationToken);
         }
     }
 

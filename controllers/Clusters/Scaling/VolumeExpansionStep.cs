@@ -1,6 +1,5 @@
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
@@ -64,14 +63,9 @@ internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, WriteGate g
         }
 
         var progress = expansion.DescribeProgress();
+        var step = run.ProgressOf("expand volumes", expansion.Pvcs.Count(pvc => pvc.IsExpanded), expansion.Pvcs.Length);
         if (run.LastExpansionProgress != progress)
-            await reporter.ReportProgressAsync(
-                run.Request,
-                run.Live,
-                [ToProgressEvent(run, expansion)],
-                progress,
-                cancellationToken
-            );
+            await reporter.ReportProgressAsync(run.Live, [step], progress, cancellationToken);
         run.LastExpansionProgress = progress;
         return toExpand.Count > 0
             ? new ClusterStepResult.Replan()
@@ -93,16 +87,4 @@ internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, WriteGate g
         run.Record(effect);
         return new ClusterStepResult.Replan();
     }
-
-    private static PlatformEvent.ChangeProgressed ToProgressEvent(
-        ClusterRun run,
-        ClusterEffect.ExpandVolumes expansion
-    ) =>
-        new(
-            run.Request.ChangeId,
-            run.Request.Resource,
-            "expand volumes",
-            expansion.Pvcs.Count(pvc => pvc.IsExpanded),
-            expansion.Pvcs.Length
-        );
 }

@@ -41,7 +41,7 @@ internal sealed class SecurityWriter(IKubernetesApi kubernetes, OutcomeReporter 
     )
     {
         var (done, total) = run.Restarts.EndPhase(run.Snapshot);
-        await reporter.ReportProgressAsync(run.Request, run.Live, step, done, total, cancellationToken);
+        await reporter.ReportProgressAsync(run.Live, run.ProgressOf(step, done, total), cancellationToken);
         await kubernetes.AnnotateAsync(run.Live!, MetadataKeys.Security, value, cancellationToken);
         run.CompletedSteps.Add(step);
         return new ClusterStepResult.Replan();

@@ -1,5 +1,4 @@
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
@@ -34,23 +33,13 @@ internal sealed class TeardownProgress(ClusterReader observer, OutcomeReporter r
         var teardown = Teardown.Of(live, observed);
         if (teardown.Stage == TeardownStage.Held)
             return new StepResult.Failed("DeletionProtected", teardown.Description, IsRetried: false);
+        var progress = run.ProgressOf($"tear down {teardown.Stage}", teardown.Deleted, teardown.Total);
         if (run.LastProgress != teardown.Description)
-            await reporter.ReportProgressAsync(
-                run.Request,
-                null,
-                [ToProgressEvent(run.Request, teardown)],
-                teardown.Description,
-                cancellationToken
-            );
+            await reporter.ReportProgressAsync(live: null, [progress], teardown.Description, cancellationToken);
         run.LastProgress = teardown.Description;
         var deadline = new RolloutDeadline(ProgressTimeout) { Blocker = DescribeBlocker(live, teardown) };
         return StepResult.Requeue.ForRollout(teardown.Description, progress: teardown.Description, deadline);
     }
-
-    private static PlatformEvent.ChangeProgressed ToProgressEvent(
-        PlatformEvent.ChangeRequested request,
-        Teardown teardown
-    ) => new(request.ChangeId, request.Resource, $"tear down {teardown.Stage}", teardown.Deleted, teardown.Total);
 
     /// <summary>
     /// Describes what delays the deletion. After the teardown is complete, only other controllers' finalizers can do

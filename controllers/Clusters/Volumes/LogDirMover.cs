@@ -53,14 +53,8 @@ internal sealed class LogDirMover(IKafkaAdminProvider kafka, OutcomeReporter rep
 
             // The batch has started, so report it even if the process is stopping.
             var text = $"{step}: {Print.Count(batch.Count - errors.Length, "replica")} of broker {broker}";
-            await reporter.ReportProgressAsync(
-                run.Request,
-                run.Live,
-                text,
-                progress.Total - remaining,
-                progress.Total,
-                CancellationToken.None
-            );
+            var started = run.ProgressOf(text, progress.Total - remaining, progress.Total);
+            await reporter.ReportProgressAsync(run.Live, started, CancellationToken.None);
         }
 
         var copying = progress.Rate.Measure(plans.Values.Sum(plan => plan.Bytes), "", time);

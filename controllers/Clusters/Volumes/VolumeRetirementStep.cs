@@ -123,7 +123,7 @@ internal sealed class VolumeRetirementStep(
         if (!effect.Brokers.IsEmpty)
             await mover.FinishAsync(run, cancellationToken);
         var step = $"release {effect.DescribeVolumes()}";
-        await reporter.ReportProgressAsync(run.Request, run.Live, step, 1, 1, cancellationToken);
+        await reporter.ReportProgressAsync(run.Live, run.ProgressOf(step, 1, 1), cancellationToken);
         var release = VolumeRetirement.PlanRelease(effect, run.Cluster, run.Observed);
         await writer.WriteAndContinueAsync(release, cancellationToken);
         run.CompletedSteps.Add(step);
