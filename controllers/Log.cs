@@ -15,24 +15,8 @@ internal static partial class Log
         string origin
     );
 
-    [LoggerMessage(
-        2086,
-        LogLevel.Warning,
-        "Cannot read the replica placement of {ResourceKey}: {Explanation}; "
-            + "retrying (a repeated error is logged once per hour)"
-    )]
-    public static partial void PlacementUnknown(this ILogger logger, ResourceKey resourceKey, string explanation);
-
     [LoggerMessage(2080, LogLevel.Information, "Changed the canary topic of {ResourceKey}: {Change}")]
     public static partial void CanaryTopicChanged(this ILogger logger, ResourceKey resourceKey, string change);
-
-    [LoggerMessage(
-        2081,
-        LogLevel.Warning,
-        "Failed to reconcile the canary topic of {ResourceKey}: {Reason}; "
-            + "retrying (a repeated error is logged once per hour)"
-    )]
-    public static partial void CanaryTopicFailed(this ILogger logger, ResourceKey resourceKey, string reason);
 
     [LoggerMessage(
         2082,
@@ -92,26 +76,6 @@ internal static partial class Log
 
     [LoggerMessage(2003, LogLevel.Warning, "Failed to record Kubernetes event {Reason}")]
     public static partial void KubernetesEventFailed(this ILogger logger, Exception exception, string reason);
-
-    [LoggerMessage(
-        2005,
-        LogLevel.Warning,
-        "Failed to annotate {Pod} with its rack and addresses, so it cannot start; "
-            + "retrying (a repeated error is logged once per hour)"
-    )]
-    public static partial void PodAnnotationFailed(this ILogger logger, Exception exception, string pod);
-
-    [LoggerMessage(
-        2017,
-        LogLevel.Warning,
-        "Failed to record that the quorum of {ResourceKey} has formed; "
-            + "retrying (a repeated error is logged once per hour)"
-    )]
-    public static partial void FormedQuorumWriteFailed(
-        this ILogger logger,
-        Exception exception,
-        ResourceKey resourceKey
-    );
 
     [LoggerMessage(
         2006,
@@ -226,29 +190,11 @@ internal static partial class Log
     );
 
     [LoggerMessage(
-        2033,
-        LogLevel.Warning,
-        "Failed to update a PodDisruptionBudget of {ResourceKey}; retrying (a repeated error is logged once per hour)"
-    )]
-    public static partial void DisruptionBudgetUpdateFailed(
-        this ILogger logger,
-        Exception exception,
-        ResourceKey resourceKey
-    );
-
-    [LoggerMessage(
         2021,
         LogLevel.Debug,
         "Failed to query the metadata version and the voters of {ResourceKey}; retrying"
     )]
     public static partial void QuorumQueryFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
-
-    [LoggerMessage(
-        2022,
-        LogLevel.Warning,
-        "Failed to add a controller of {ResourceKey} as a voter; retrying (a repeated error is logged once per hour)"
-    )]
-    public static partial void VoterRestoreFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
 
     [LoggerMessage(2161, LogLevel.Error, "Failed to record the lost disk of {Pod} of {ResourceKey}; retrying")]
     public static partial void DiskLossNotRecorded(

@@ -25,7 +25,7 @@ internal sealed class ClusterReader(
     ILogger<ClusterReader> logger
 )
 {
-    private readonly MessageDeduplicator _placementFailures = new(time);
+    private readonly FailureLog _placementFailures = new("read the replica placement of", time, logger);
 
     /// <summary>Observes a KafkaCluster, its generated objects and its pods. It does not query Kafka.</summary>
     public async Task<ObservedState> ObserveClusterAsync(ObjectKey key, CancellationToken cancellationToken)
@@ -137,13 +137,12 @@ internal sealed class ClusterReader(
         try
         {
             var view = await kafka.For(cluster).DescribePlacementAsync(cancellationToken);
-            _placementFailures.Clear(ResourceKinds.ObjectOf(cluster));
+            _placementFailures.Clear(cluster);
             return observed.WithView(cluster, view with { Rates = rates ?? view.Rates });
         }
         catch (ServerApiException exception)
         {
-            if (_placementFailures.IsNew(ResourceKinds.ObjectOf(cluster), exception.Message))
-                logger.PlacementUnknown(cluster, exception.Message);
+            _placementFailures.Report(cluster, exception);
             return observed;
         }
     }

@@ -32,7 +32,7 @@ internal sealed class CanaryTopicReconciler(
     /// <summary>How long brokers count as unused, because finding them requires the metadata of all topics.</summary>
     private static readonly TimeSpan UnusedBrokersLifetime = TimeSpan.FromMinutes(1);
 
-    private readonly MessageDeduplicator _failures = new(time);
+    private readonly FailureLog _failures = new("reconcile the canary topic of", time, logger);
 
     /// <summary>Takes the next step toward the desired state of the topic.</summary>
     /// <param name="findTarget">Returns the current state of the cluster, or null if it must not be changed.</param>
@@ -100,12 +100,12 @@ internal sealed class CanaryTopicReconciler(
 
             if (await ApplyAsync(admin, step, cancellationToken) is { } description)
                 logger.CanaryTopicChanged(cluster, description);
-            _failures.Clear(ResourceKinds.ObjectOf(cluster));
+            _failures.Clear(cluster);
             return step;
         }
         catch (ServerApiException failure)
         {
-            ReportFailure(cluster, failure);
+            _failures.Report(cluster, failure);
             return new CanaryTopicStep.None();
         }
     }
@@ -169,7 +169,7 @@ internal sealed class CanaryTopicReconciler(
         }
         catch (ServerApiException failure) when (exists)
         {
-            ReportFailure(cluster, failure);
+            _failures.Report(cluster, failure);
             return false;
         }
         catch (ServerApiException failure)
@@ -187,11 +187,5 @@ internal sealed class CanaryTopicReconciler(
     {
         if (errors is [var first, ..])
             throw new ServerApiException(isRejection: false, $"{first.Partition}: {first.Message}");
-    }
-
-    private void ReportFailure(ResourceKey cluster, ServerApiException failure)
-    {
-        if (_failures.IsNew(ResourceKinds.ObjectOf(cluster), failure.Message))
-            logger.CanaryTopicFailed(cluster, failure.Message);
     }
 }

@@ -23,7 +23,7 @@ internal sealed class EvictionGuard(
     ILogger<EvictionGuard> logger
 )
 {
-    private readonly MessageDeduplicator _failures = new(time);
+    private readonly FailureLog _failures = new("update the eviction limit of", time, logger);
 
     /// <summary>
     /// Updates the PodDisruptionBudgets if this worker owns the cluster. A failed write is decided again in the next
@@ -44,8 +44,7 @@ internal sealed class EvictionGuard(
         }
         catch (KubernetesApiException failure)
         {
-            if (_failures.IsNew(ResourceKinds.ObjectOf(cluster.Key), failure.Message))
-                logger.DisruptionBudgetUpdateFailed(failure, cluster.Key);
+            _failures.Report(cluster.Key, failure);
             return;
         }
 
@@ -83,13 +82,12 @@ internal sealed class EvictionGuard(
         try
         {
             var written = await writer.ApplyAsync(budget, cancellationToken);
-            _failures.Clear(written);
+            _failures.Clear(written.Key);
             logger.DisruptionBudgetUpdated(written.Key.Name, cluster, limit);
         }
         catch (KubernetesApiException failure)
         {
-            if (_failures.IsNew(budget.Desired.Key, failure.Message))
-                logger.DisruptionBudgetUpdateFailed(failure, cluster);
+            _failures.Report(budget.Desired.Key, failure);
         }
     }
 }

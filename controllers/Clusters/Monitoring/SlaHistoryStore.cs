@@ -21,7 +21,7 @@ internal sealed class SlaHistoryStore(
     ILogger<SlaHistoryStore> logger
 )
 {
-    private readonly MessageDeduplicator _failures = new(time);
+    private readonly FailureLog _failures = new("read or save the SLA history of", time, logger);
 
     /// <summary>Returns the probes of a cluster, and loads its stored history unless that has been done.</summary>
     /// <returns>Probes without a <see cref="ClusterProbes.Uid"/> if the history could not be read.</returns>
@@ -41,7 +41,7 @@ internal sealed class SlaHistoryStore(
         }
         catch (KubernetesApiException exception)
         {
-            LogFailure(cluster, exception);
+            _failures.Report(cluster.Key, exception);
         }
 
         return probes;
@@ -67,7 +67,7 @@ internal sealed class SlaHistoryStore(
             else
                 await kubernetes.ApplyAsync(desired, new ApplyOptions(MetadataKeys.FieldManager), cancellationToken);
             probes.CompleteSave(updated);
-            _failures.Clear(cluster);
+            _failures.Clear(cluster.Key);
         }
         catch (KubernetesApiException exception) when (exception.IsConflict)
         {
@@ -75,7 +75,7 @@ internal sealed class SlaHistoryStore(
         }
         catch (KubernetesApiException exception)
         {
-            LogFailure(cluster, exception);
+            _failures.Report(cluster.Key, exception);
         }
     }
 
@@ -85,11 +85,5 @@ internal sealed class SlaHistoryStore(
         if (invalidLines > 0)
             logger.SlaHistoryDamaged(ResourceKinds.ResourceOf(cluster.Key), invalidLines);
         return history;
-    }
-
-    private void LogFailure(KubeObject cluster, KubernetesApiException exception)
-    {
-        if (_failures.IsNew(cluster, exception.Message))
-            logger.SlaHistoryFailed(exception, ResourceKinds.ResourceOf(cluster.Key));
     }
 }

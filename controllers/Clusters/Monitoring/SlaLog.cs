@@ -5,13 +5,6 @@ namespace GitOpsKafka.Controllers.Clusters.Monitoring;
 
 internal static partial class SlaLog
 {
-    [LoggerMessage(
-        2150,
-        LogLevel.Warning,
-        "Failed to read or save the SLA history of {ResourceKey}; retrying (a repeated error is logged once per hour)"
-    )]
-    public static partial void SlaHistoryFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
-
     [LoggerMessage(2151, LogLevel.Warning, "Discarded {Lines} invalid lines of the SLA history of {ResourceKey}")]
     public static partial void SlaHistoryDamaged(this ILogger logger, ResourceKey resourceKey, int lines);
 

@@ -24,7 +24,8 @@ internal sealed class NodeFactsLoop(
     ILogger<NodeFactsLoop> logger
 ) : ClusterLoop
 {
-    private readonly MessageDeduplicator _failures = new(time);
+    private readonly FailureLog _podFailures = new("set the rack and addresses needed to start", time, logger);
+    private readonly FailureLog _markerFailures = new("record the formed quorum in", time, logger);
 
     private readonly MessageDeduplicator _missingRacks = new(time);
 
@@ -48,16 +49,12 @@ internal sealed class NodeFactsLoop(
             await certificates.ReconcileAsync(kafkaCluster, generation: null, observed, served: [], cancellationToken);
         var isWritten = true;
         foreach (var pod in missing)
-            isWritten &= await TryWriteAsync(
-                pod.Pod,
-                () => WriteAsync(cluster, pod, cancellationToken),
-                failure => logger.PodAnnotationFailed(failure, pod.Pod.ToString())
-            );
+            isWritten &= await TryWriteAsync(pod.Pod, () => WriteAsync(cluster, pod, cancellationToken), _podFailures);
         if (FormedQuorum.CreateMarker(kafkaCluster, cluster, observed) is { } formed)
             isWritten &= await TryWriteAsync(
                 formed,
                 () => RecordFormedQuorumAsync(formed, cancellationToken),
-                failure => logger.FormedQuorumWriteFailed(failure, kafkaCluster.Key)
+                _markerFailures
             );
         foreach (
             var pending in PendingAddresses
@@ -107,22 +104,17 @@ internal sealed class NodeFactsLoop(
     }
 
     /// <returns>The result of the write; false if the request to Kubernetes failed.</returns>
-    private async Task<bool> TryWriteAsync(
-        KubeObject target,
-        Func<Task<bool>> write,
-        Action<KubernetesApiException> logFailure
-    )
+    private static async Task<bool> TryWriteAsync(KubeObject target, Func<Task<bool>> write, FailureLog failures)
     {
         try
         {
             var isWritten = await write();
-            _failures.Clear(target);
+            failures.Clear(target.Key);
             return isWritten;
         }
         catch (KubernetesApiException exception)
         {
-            if (_failures.IsNew(target, exception.Message))
-                logFailure(exception);
+            failures.Report(target.Key, exception);
             return false;
         }
     }

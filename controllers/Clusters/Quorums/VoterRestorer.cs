@@ -23,7 +23,7 @@ internal sealed class VoterRestorer(
     ILogger<VoterRestorer> logger
 )
 {
-    private readonly MessageDeduplicator _failures = new(time);
+    private readonly FailureLog _failures = new("restore a voter of", time, logger);
 
     /// <param name="quorum">
     /// The quorum as observed before this call. The KafkaCluster is read afterward. A change applies the new controller
@@ -45,7 +45,7 @@ internal sealed class VoterRestorer(
                 is not (VoterAction.Add or VoterAction.Remove)
         )
         {
-            _failures.Clear(ResourceKinds.ObjectOf(key));
+            _failures.Clear(key);
             return false;
         }
         try
@@ -61,13 +61,12 @@ internal sealed class VoterRestorer(
                     cancellationToken
                 )
                     is not null;
-            _failures.Clear(ResourceKinds.ObjectOf(key));
+            _failures.Clear(key);
             return hasChanged;
         }
         catch (Exception failure) when (failure is ServerApiException or KubernetesApiException)
         {
-            if (_failures.IsNew(ResourceKinds.ObjectOf(key), failure.Message))
-                logger.VoterRestoreFailed(failure, key);
+            _failures.Report(key, failure);
             return false;
         }
     }
