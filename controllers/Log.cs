@@ -174,8 +174,8 @@ internal static partial class Log
         string explanation
     );
 
-    [LoggerMessage(2031, LogLevel.Debug, "Failed to query the health of {ResourceKey}; retrying")]
-    public static partial void HealthQueryFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
+    [LoggerMessage(2031, LogLevel.Debug, "Failed to query the health of {ResourceKey}: {Reason}; retrying")]
+    public static partial void HealthQueryFailed(this ILogger logger, ResourceKey resourceKey, string reason);
 
     [LoggerMessage(
         2032,

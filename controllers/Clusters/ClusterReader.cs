@@ -69,21 +69,11 @@ internal sealed class ClusterReader(
     }
 
     /// <summary>Queries Kafka for the health of the quorum and of all partitions, including internal ones.</summary>
-    public async Task<Observed<KafkaHealthView>> ObserveHealthAsync(
+    public Task<Observed<KafkaHealthView>> ObserveHealthAsync(
         KafkaCluster cluster,
         ObservedState observed,
         CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            return new Observed<KafkaHealthView>.Known(await QueryHealthAsync(cluster, observed, cancellationToken));
-        }
-        catch (ServerApiException exception)
-        {
-            return new Observed<KafkaHealthView>.Unknown(exception.Message);
-        }
-    }
+    ) => TryQueryAsync(() => QueryHealthAsync(cluster, observed, cancellationToken));
 
     /// <inheritdoc cref="ObserveHealthAsync"/>
     /// <exception cref="ServerApiException">No broker is reachable.</exception>
@@ -106,23 +96,14 @@ internal sealed class ClusterReader(
     /// <summary>
     /// Queries the controllers directly, because a broker in ZooKeeper mode does not forward that request.
     /// </summary>
-    public async Task<Observed<QuorumView>> ObserveControllersAsync(
+    public Task<Observed<QuorumView>> ObserveControllersAsync(
         KafkaCluster cluster,
         ObservedState observed,
         CancellationToken cancellationToken
     )
     {
-        try
-        {
-            var controllers = MigrationEndpoints.ControllersOf(cluster, observed);
-            return new Observed<QuorumView>.Known(
-                await kafka.For(cluster.Key).DescribeControllersAsync(controllers, cancellationToken)
-            );
-        }
-        catch (ServerApiException exception)
-        {
-            return new Observed<QuorumView>.Unknown(exception.Message);
-        }
+        var controllers = MigrationEndpoints.ControllersOf(cluster, observed);
+        return TryQueryAsync(() => kafka.For(cluster.Key).DescribeControllersAsync(controllers, cancellationToken));
     }
 
     /// <summary>Adds the placement of all replicas, or leaves it unknown and logs why the request failed.</summary>
@@ -195,6 +176,18 @@ internal sealed class ClusterReader(
             // StorageClasses are cluster-scoped, so the worker may lack permission to read them. Kubernetes then
             // rejects an unsupported expansion itself.
             return null;
+        }
+    }
+
+    private static async Task<Observed<T>> TryQueryAsync<T>(Func<Task<T>> query)
+    {
+        try
+        {
+            return new Observed<T>.Known(await query());
+        }
+        catch (ServerApiException exception)
+        {
+            return new Observed<T>.Unknown(exception.Message);
         }
     }
 }

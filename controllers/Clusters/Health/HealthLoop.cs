@@ -8,7 +8,6 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 using Microsoft.Extensions.Logging;
@@ -46,7 +45,11 @@ internal sealed class HealthLoop(
         var (live, observed) = (item.Live, item.Observed);
         var cluster = ClusterLayout.AddTo(ReadableClusters.Read(live), observed);
         var nodes = ClusterNodes.Of(cluster, observed);
-        var view = nodes.Roles[^1].Ready == 0 ? null : await QueryHealthAsync(cluster, observed, cancellationToken);
+        var health =
+            nodes.Roles[^1].Ready == 0 ? null : await reader.ObserveHealthAsync(cluster, observed, cancellationToken);
+        if (health is Observed<KafkaHealthView>.Unknown unknown)
+            logger.HealthQueryFailed(cluster.Key, unknown.Reason);
+        var view = (health as Observed<KafkaHealthView>.Known)?.Value.WithoutCanary();
         if (view is not null)
             await evictions.ReconcileAsync(cluster, observed, view, cancellationToken);
         var results = ClusterChecks.Evaluate(
@@ -74,23 +77,5 @@ internal sealed class HealthLoop(
         sla.Remove(item.Live);
         metrics.Remove(item.Resource);
         return Task.CompletedTask;
-    }
-
-    private async Task<KafkaHealthView?> QueryHealthAsync(
-        KafkaCluster cluster,
-        ObservedState observed,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            var health = await reader.QueryHealthAsync(cluster, observed, cancellationToken);
-            return health.WithoutCanary();
-        }
-        catch (ServerApiException failure)
-        {
-            logger.HealthQueryFailed(failure, cluster.Key);
-            return null;
-        }
     }
 }

@@ -32,7 +32,7 @@ internal sealed class InternalTopicLoop(
         }
         catch (ServerApiException failure)
         {
-            logger.HealthQueryFailed(failure, item.Resource);
+            logger.HealthQueryFailed(item.Resource, failure.Message);
         }
 
         return LoopResult.Done;
