@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -17,7 +18,7 @@ namespace GitOpsKafka.Controllers.Clusters.Health;
 /// </summary>
 internal sealed class EvictionGuard(
     WorkerAssignment assignment,
-    IKubernetesApi kubernetes,
+    VolumeRetainer volumes,
     ObjectWriter writer,
     TimeProvider time,
     ILogger<EvictionGuard> logger
@@ -59,20 +60,14 @@ internal sealed class EvictionGuard(
         CancellationToken cancellationToken
     )
     {
-        var missing = (
+        var missing =
             from pod in observed.InNamespace(ResourceType.Pods, cluster.Namespace)
             where pod.Label(MetadataKeys.Cluster) == cluster.Name && pod.At("spec", "nodeName") is not null
             from claim in StatefulSetMembers.ClaimsOf(pod)
             where claim.Name.EndsWith(pod.Key.Name, StringComparison.Ordinal) && observed.Find(claim) is null
-            select claim
-        ).ToHashSet();
-        if (missing.Count == 0)
-            return observed;
-
-        var type = ResourceType.PersistentVolumeClaims;
-        var all = await kubernetes.ListAsync(type, cluster.Namespace, null, cancellationToken);
-        var restored = all.Items.Where(claim => missing.Contains(claim.Key)).ToDictionary(claim => claim.Key);
-        return observed with { Objects = observed.Objects.SetItem(type, observed.OfType(type).SetItems(restored)) };
+            select claim;
+        var restored = await volumes.ReadPvcsAsync([.. missing], cancellationToken);
+        return restored.Aggregate(observed, (state, claim) => state.With(claim));
     }
 
     private async Task WriteAsync(ResourceKey cluster, Effect.ApplyObject budget, CancellationToken cancellationToken)

@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
@@ -9,7 +10,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Clusters.Nodes;
 
 /// <summary>Labels the <see cref="RestoredClaims"/> of each cluster while its pods mount them.</summary>
-internal sealed class RestoredClaimLoop(IKubernetesApi kubernetes) : ClusterLoop
+internal sealed class RestoredClaimLoop(IKubernetesApi kubernetes, VolumeRetainer volumes) : ClusterLoop
 {
     public override LoopSettings Settings { get; } =
         new("label the restored PVCs of", ResourceKinds.Clusters) { Watches = WatchCaches.IsWorkloadType };
@@ -32,17 +33,8 @@ internal sealed class RestoredClaimLoop(IKubernetesApi kubernetes) : ClusterLoop
         if (handled.Count == mounts.Count)
             return LoopResult.Done;
 
-        var claims = await kubernetes.ListAsync(
-            ResourceType.PersistentVolumeClaims,
-            cluster.Key.Namespace,
-            null,
-            cancellationToken
-        );
-        foreach (
-            var claim in claims
-                .Items.Where(RestoredClaims.NeedsLabel)
-                .IntersectBy(mounts.Select(mount => mount.Claim), claim => claim.Key)
-        )
+        var claims = await volumes.ReadPvcsAsync([.. mounts.Select(mount => mount.Claim)], cancellationToken);
+        foreach (var claim in claims.Where(RestoredClaims.NeedsLabel))
             await kubernetes.ApplyAsync(
                 RestoredClaims.ToPatch(claim, cluster.Key.Name),
                 ApplyOptions.WorkerPatch,
