@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Clusters.Upgrades;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Status;
@@ -11,7 +12,7 @@ namespace GitOpsKafka.Controllers.Clusters;
 /// Queries the cluster id of each cluster where Kafka generates the id itself. It does so once, as soon as a broker is
 /// ready. This is separate from the status loop, so that a slow Kafka does not delay the status.
 /// </summary>
-internal sealed class ClusterIdLoop(ClusterIdCache ids, IKafkaAdminProvider kafka) : ClusterLoop
+internal sealed class ClusterIdLoop(MetadataFactsCache facts, IKafkaAdminProvider kafka) : ClusterLoop
 {
     public override LoopSettings Settings { get; } =
         new("query the cluster id of", ResourceKinds.Clusters)
@@ -22,8 +23,9 @@ internal sealed class ClusterIdLoop(ClusterIdCache ids, IKafkaAdminProvider kafk
 
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        if (ids.Get(item.Live.Uid) is null && ClusterStatus.NeedsClusterIdLookup(item.Live, item.Observed))
-            ids.Set(item.Live.Uid, (await kafka.For(item.Resource).DescribeClusterAsync(cancellationToken)).ClusterId);
+        var live = item.Live;
+        if (ClusterStatus.NeedsClusterIdLookup(live, item.Observed) && facts.GetUnreported(live)?.ClusterId is null)
+            facts.Set(live.Uid, await kafka.For(item.Resource).DescribeClusterAsync(cancellationToken));
         return LoopResult.Done;
     }
 }

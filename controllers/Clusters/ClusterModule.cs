@@ -59,7 +59,6 @@ internal static class ClusterModule
             .AddSingleton<DiskLossRecorder>()
             .AddSingleton<PartitionReassigner>()
             .AddSingleton<RemovedBrokerCleaner>()
-            .AddSingleton<ClusterIdCache>()
             .AddSingleton<TeardownProgress>()
             .AddSingleton<TeardownReporter>()
             .AddSingleton<NodeFactsWriter>()

@@ -23,7 +23,6 @@ internal sealed class ClusterStatusLoop(
     WorkTracker workTracker,
     WorkerAssignment assignment,
     UncachedObserver observer,
-    ClusterIdCache ids,
     MetadataFactsCache metadata,
     HealthResultCache health,
     SlaEvaluator sla,
@@ -47,7 +46,6 @@ internal sealed class ClusterStatusLoop(
     public override void Subscribe(Action<Predicate<KubeObject>> trigger)
     {
         base.Subscribe(trigger);
-        ids.Changed += OnChanged;
         metadata.Changed += OnChanged;
         health.Changed += OnChanged;
         sla.Changed += OnChanged;
@@ -106,7 +104,6 @@ internal sealed class ClusterStatusLoop(
             observed,
             WorkTracker.Get(ResourceKinds.ResourceOf(live.Key)) ?? UnmanagedClusterWork.Of(live, observed),
             now,
-            ids.Get(live.Uid),
             health.Get(live.Uid),
             metadata.GetUnreported(live),
             sla.GetStatus(live.Uid)

@@ -60,6 +60,8 @@ internal sealed class MetadataFactsCache
     /// <summary>Sets the protocol version of a ZooKeeper-based cluster, which only the status stores.</summary>
     public void Set(string uid, string version) => Set(uid, facts => facts with { Version = version });
 
+    public void Set(string uid, KafkaView cluster) => Set(uid, facts => facts with { ClusterId = cluster.ClusterId });
+
     public void Set(string uid, QuorumView quorum) =>
         Set(uid, facts =>
             facts with

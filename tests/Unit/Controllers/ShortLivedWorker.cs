@@ -44,7 +44,6 @@ internal static class ShortLivedWorker
         var services = TestWorkerServices
             .Create(kubernetes, kafka, platform.Clock)
             .AddSingleton(publisher ?? new NullEventPublisher())
-            .AddSingleton<ClusterIdCache>()
             .AddSingleton<HealthResultCache>()
             .AddSingleton<ClusterStatusLoop>()
             .AddSingleton<QuorumLoop>();

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters;
+using GitOpsKafka.Controllers.Clusters.Upgrades;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -31,7 +32,6 @@ public sealed class ZooKeeperEnsembleTests : IAsyncDisposable
         _api = new SimulatedKubernetes(_clock, new Random(1));
         _services = TestWorkerServices
             .Create(_api, new SimulatedKafka(_api, _clock), _clock)
-            .AddSingleton<ClusterIdCache>()
             .AddSingleton<ClusterIdLoop>()
             .BuildServiceProvider();
     }
@@ -59,12 +59,12 @@ public sealed class ZooKeeperEnsembleTests : IAsyncDisposable
         await ApplyOneStepAsync();
         await CreateReadyPodsAsync("orders-zookeeper", 3);
         await ApplyOneStepAsync();
-        var (ids, caches) = (
-            _services.GetRequiredService<ClusterIdCache>(),
+        var (facts, caches) = (
+            _services.GetRequiredService<MetadataFactsCache>(),
             _services.GetRequiredService<WatchCaches>()
         );
         var changed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        ids.Changed += _ => changed.SetResult();
+        facts.Changed += _ => changed.SetResult();
         using var stop = new CancellationTokenSource();
         var running = Task.WhenAll(caches.RunAsync(stop.Token), _services.RunLoopAsync<ClusterIdLoop>(stop.Token));
         await caches.WaitForSyncAsync(default);
@@ -73,8 +73,8 @@ public sealed class ZooKeeperEnsembleTests : IAsyncDisposable
         await CreateReadyPodsAsync("orders-brokers", 1);
         await changed.Task.WaitAsync(TimeSpan.FromSeconds(30));
 
-        var uid = (await _api.GetAsync(Cluster.Manifest.Key, default))!.Uid;
-        Assert.Equal($"made-by-kafka-{uid}", ids.Get(uid));
+        var live = (await _api.GetAsync(Cluster.Manifest.Key, default))!;
+        Assert.Equal($"made-by-kafka-{live.Uid}", facts.GetUnreported(live)?.ClusterId);
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
     }

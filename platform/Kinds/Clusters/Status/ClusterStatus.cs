@@ -30,9 +30,6 @@ public static class ClusterStatus
     /// <summary>Returns the current status.</summary>
     /// <param name="live">The live KafkaCluster. Its unchanged conditions keep their transition times.</param>
     /// <param name="work">The work that a worker is doing for the cluster, or null if there is none.</param>
-    /// <param name="reportedClusterId">
-    /// The cluster ID that Kafka reported, if Kafka generates the ID. Null keeps the current value.
-    /// </param>
     /// <param name="checks">The results of the health checks. Null keeps the previous results.</param>
     /// <param name="metadata">The metadata that Kafka reported. Null keeps the current values.</param>
     /// <param name="sla">The service levels. Null keeps the current values.</param>
@@ -41,7 +38,6 @@ public static class ClusterStatus
         ObservedState observed,
         Work? work,
         DateTimeOffset now,
-        string? reportedClusterId = null,
         ImmutableArray<CheckResult>? checks = null,
         ObservedMetadata? metadata = null,
         SlaStatus? sla = null
@@ -95,7 +91,7 @@ public static class ClusterStatus
                 ? (topics.IsEmpty ? null : topics)
                 : cluster.Status?.InternalTopics,
             Commit = live.Annotation(MetadataKeys.Commit),
-            ClusterId = identity.ClusterId ?? reportedClusterId ?? cluster.Status?.ClusterId,
+            ClusterId = identity.ClusterId ?? metadata?.ClusterId ?? cluster.Status?.ClusterId,
             Listeners = ListenerAddresses.Of(identity, nodes, observed),
             Nodes = statuses,
             Sla = cluster.Canary() is null ? null : sla ?? cluster.Status?.Sla,

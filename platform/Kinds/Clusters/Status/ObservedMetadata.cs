@@ -17,9 +17,13 @@ public sealed record ObservedMetadata(string? Version, int? QuorumVersion, Immut
 
     public ImmutableArray<InternalTopicStatus>? InternalTopics { get; init; }
 
+    /// <summary>The cluster ID, if Kafka generates it. It is queried only while the status has none.</summary>
+    public string? ClusterId { get; init; }
+
     /// <summary>Returns whether the status already reports every known value.</summary>
     public bool IsReportedIn(KafkaClusterStatus? status) =>
         status is not null
+        && (ClusterId is null || !string.IsNullOrEmpty(status.ClusterId))
         && (Version is null || Version == status.MetadataVersion)
         && (Releases ?? []).All(release => status.Releases?.Contains(release) == true)
         && (InternalTopics is not { } topics || topics.SequenceEqual(status.InternalTopics ?? []))

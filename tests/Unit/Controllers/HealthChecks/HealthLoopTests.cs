@@ -236,7 +236,6 @@ public sealed class HealthLoopTests
             await using var worker = TestWorkerServices
                 .Create(platform.Api, platform.Kafka, platform.Clock)
                 .AddMetrics()
-                .AddSingleton<ClusterIdCache>()
                 .AddSingleton<ClusterStatusLoop>()
                 .AddHealthChecking(new ConfigurationBuilder().Build().GetSection(HealthOptions.Section))
                 .BuildServiceProvider();

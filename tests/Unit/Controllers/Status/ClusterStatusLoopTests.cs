@@ -312,7 +312,6 @@ public sealed class ClusterStatusLoopTests
         {
             var services = TestWorkerServices
                 .Create(platform.Api, platform.Kafka, platform.Clock)
-                .AddSingleton<ClusterIdCache>()
                 .AddSingleton<HealthResultCache>()
                 .AddSingleton<ClusterStatusLoop>();
             configure?.Invoke(platform, services);

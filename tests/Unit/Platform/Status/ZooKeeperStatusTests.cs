@@ -88,6 +88,6 @@ public sealed class ZooKeeperStatusTests
             world.Observed,
             null,
             DateTimeOffset.UnixEpoch,
-            reportedId
+            metadata: new ObservedMetadata(null, null, null) { ClusterId = reportedId }
         );
 }
