@@ -42,17 +42,27 @@ internal sealed class QuorumLoop(
 
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        var (cluster, observed) = (item.Live, item.Observed);
+        var (live, observed) = (item.Live, item.Observed);
         var lastRefresh = item.State<LastRefresh>();
         var isRefresh = lastRefresh.At is not { } at || time.GetElapsedTime(at) >= RefreshInterval;
         if (isRefresh)
-            await diskLosses.CheckAsync(cluster, observed, quorum: null, cancellationToken);
-        var isIncomplete = IsIncomplete(cluster, observed);
-        var isQueried = (isRefresh || isIncomplete) && CanQueryQuorum(cluster, observed);
-        if (isQueried)
-            await QueryAsync(cluster, observed, cancellationToken);
-        else if (isRefresh && IsQuorumBehindZooKeeperBrokers(cluster, observed))
-            await RestoreMigratingVotersAsync(cluster, observed, cancellationToken);
+            await diskLosses.CheckAsync(live, observed, quorum: null, cancellationToken);
+        var cluster = ReadableClusters.Read(live);
+        var nodes = ClusterNodes.Of(cluster, observed);
+        var isIncomplete = IsIncomplete(live, nodes);
+        var isQueried = (isRefresh || isIncomplete) && CanQueryQuorum(cluster, nodes, observed);
+        try
+        {
+            if (isQueried)
+                await QueryAsync(live, nodes, observed, cancellationToken);
+            else if (isRefresh && IsQuorumBehindZooKeeperBrokers(cluster, observed))
+                await RestoreMigratingVotersAsync(cluster, observed, cancellationToken);
+        }
+        catch (ServerApiException exception)
+        {
+            logger.QuorumQueryFailed(exception, cluster.Key);
+        }
+
         if (isRefresh)
             lastRefresh.At = time.GetTimestamp();
         return isIncomplete && isQueried
@@ -68,20 +78,15 @@ internal sealed class QuorumLoop(
     }
 
     /// <summary>Whether the status lacks the voters, or the release of an image that a broker runs.</summary>
-    private static bool IsIncomplete(KubeObject live, ObservedState observed) =>
-        live.Status.Voters is null || ObservedReleases.AreIncomplete(live, NodesOf(live, observed));
+    private static bool IsIncomplete(KubeObject live, ClusterNodes nodes) =>
+        live.Status.Voters is null || ObservedReleases.AreIncomplete(live, nodes);
 
-    private static ClusterNodes NodesOf(KubeObject live, ObservedState observed) =>
-        ClusterNodes.Of(ReadableClusters.Read(live), observed);
-
-    private static bool CanQueryQuorum(KubeObject live, ObservedState observed) =>
-        ReadableClusters.Read(live) is { Spec.Zookeeper: null } cluster
-        && !cluster.MayHaveZooKeeperBrokers(observed)
-        && ClusterNodes.Of(cluster, observed).Roles[^1].Ready > 0;
+    private static bool CanQueryQuorum(KafkaCluster cluster, ClusterNodes nodes, ObservedState observed) =>
+        cluster.Spec.Zookeeper is null && !cluster.MayHaveZooKeeperBrokers(observed) && nodes.Roles[^1].Ready > 0;
 
     /// <summary>Whether a migration has formed its quorum, which the brokers cannot describe yet.</summary>
-    private static bool IsQuorumBehindZooKeeperBrokers(KubeObject live, ObservedState observed) =>
-        ReadableClusters.Read(live) is { Spec.Zookeeper: null } cluster
+    private static bool IsQuorumBehindZooKeeperBrokers(KafkaCluster cluster, ObservedState observed) =>
+        cluster.Spec.Zookeeper is null
         && LiveMigration.Of(cluster, observed)?.Phase
             is MigrationPhase.CopyingMetadata
                 or MigrationPhase.MigratingBrokers
@@ -92,60 +97,43 @@ internal sealed class QuorumLoop(
     /// would otherwise stop the migration. Each write has the cluster ID, so another Kafka cluster rejects it.
     /// </summary>
     private async Task RestoreMigratingVotersAsync(
-        KubeObject live,
+        KafkaCluster cluster,
         ObservedState observed,
         CancellationToken cancellationToken
     )
     {
-        var cluster = ReadableClusters.Read(live);
         var controllers = MigrationEndpoints.ControllersOf(cluster, observed);
-        try
+        QuorumView quorum;
+        do
         {
-            QuorumView quorum;
-            do
-            {
-                quorum = await kafka.For(cluster.Key).DescribeControllersAsync(controllers, cancellationToken);
-            } while (await voterRestorer.RestoreAsync(cluster, observed, quorum, cancellationToken));
-        }
-        catch (ServerApiException exception)
-        {
-            logger.QuorumQueryFailed(exception, cluster.Key);
-        }
+            quorum = await kafka.For(cluster.Key).DescribeControllersAsync(controllers, cancellationToken);
+        } while (await voterRestorer.RestoreAsync(cluster, observed, quorum, cancellationToken));
     }
 
     /// <summary>
     /// Queries one cluster, after verifying its cluster id. If the address leads to another Kafka cluster, the voters
     /// of that cluster must not be recorded or removed.
     /// </summary>
-    private async Task QueryAsync(KubeObject cluster, ObservedState observed, CancellationToken cancellationToken)
+    private async Task QueryAsync(
+        KubeObject live,
+        ClusterNodes nodes,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
     {
-        var key = ResourceKinds.ResourceOf(cluster.Key);
-        try
+        var cluster = ReadableClusters.Read(live);
+        var admin = kafka.For(cluster.Key);
+        var clusterId = (await admin.DescribeClusterAsync(cancellationToken)).ClusterId;
+        if (clusterId != KnownClusterId.Of(cluster, live.Uid, observed))
+            return;
+        metadataCache.Set(live.Uid, await admin.DescribeFeaturesAsync(cancellationToken), nodes);
+        QuorumView quorum;
+        do
         {
-            if (
-                (await kafka.For(key).DescribeClusterAsync(cancellationToken)).ClusterId
-                != KnownClusterId.Of(ReadableClusters.Read(cluster), cluster.Uid, observed)
-            )
-                return;
-            metadataCache.Set(
-                cluster.Uid,
-                await kafka.For(key).DescribeFeaturesAsync(cancellationToken),
-                NodesOf(cluster, observed)
-            );
-            QuorumView quorum;
-            do
-            {
-                quorum = await kafka.For(key).DescribeQuorumAsync(cancellationToken);
-                metadataCache.Set(cluster.Uid, quorum);
-                await diskLosses.CheckAsync(cluster, observed, quorum, cancellationToken);
-            } while (
-                await voterRestorer.RestoreAsync(ReadableClusters.Read(cluster), observed, quorum, cancellationToken)
-            );
-        }
-        catch (ServerApiException exception)
-        {
-            logger.QuorumQueryFailed(exception, key);
-        }
+            quorum = await admin.DescribeQuorumAsync(cancellationToken);
+            metadataCache.Set(live.Uid, quorum);
+            await diskLosses.CheckAsync(live, observed, quorum, cancellationToken);
+        } while (await voterRestorer.RestoreAsync(cluster, observed, quorum, cancellationToken));
     }
 
     private sealed class LastRefresh

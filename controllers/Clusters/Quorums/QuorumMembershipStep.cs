@@ -44,9 +44,19 @@ internal sealed class QuorumMembershipStep(
             ) == true;
         if (!isHeld && run.FindEffect<ClusterEffect.ChangeVoters>() is null)
             return new ClusterStepResult.Continue();
-        // This also runs between restarts. The other controllers cannot restart safely until a controller that lost its
-        // volume is a voter again.
-        var result = await TryReconcileAsync(run, isHeld, cancellationToken);
+        ClusterStepResult result;
+        try
+        {
+            // This also runs between restarts. The other controllers cannot restart safely until a controller that lost
+            // its volume is a voter again.
+            result = await ReconcileAsync(run, isHeld, cancellationToken);
+        }
+        catch (ServerApiException exception)
+        {
+            // This includes a rejection. The next pass observes whether the voter was already added or removed.
+            result = new ClusterStepResult.Wait($"Kafka to respond ({exception.Message})");
+        }
+
         // While nodes are starting or must restart, let the rolling restart report what the change is waiting for.
         return
             result is ClusterStepResult.Wait
@@ -60,26 +70,6 @@ internal sealed class QuorumMembershipStep(
     private static bool MustKeepVotes(ClusterRun run) =>
         run.FindEffect<ClusterEffect.SplitNodes>() is { IsRollback: false }
         && (run.FindEffect<ClusterEffect.RestartNodes>() is not null || !run.Nodes.IsSettled);
-
-    /// <summary>
-    /// Converts any Kafka error to a wait, including a rejection. The next pass observes whether the voter was already
-    /// added or removed.
-    /// </summary>
-    private async Task<ClusterStepResult> TryReconcileAsync(
-        ClusterRun run,
-        bool isHeld,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            return await ReconcileAsync(run, isHeld, cancellationToken);
-        }
-        catch (ServerApiException exception)
-        {
-            return new ClusterStepResult.Wait($"Kafka to respond ({exception.Message})");
-        }
-    }
 
     private async Task<ClusterStepResult> ReconcileAsync(
         ClusterRun run,

@@ -36,23 +36,18 @@ internal sealed class VoterWriter(IKafkaAdminProvider kafka, KubernetesEventReco
         {
             case VoterAction.Add add:
                 await admin.AddVoterAsync(clusterId, add.Voter, direct, cancellationToken);
-                return await RecordEventAsync(live, "VoteGiven", $"add voter {add.Pod}", cancellationToken);
+                return await RecordEventAsync("VoteGiven", $"add voter {add.Pod}");
             case VoterAction.Remove { Directory: { } directory } remove:
                 await admin.RemoveVoterAsync(clusterId, remove.Id, directory, direct, cancellationToken);
-                return await RecordEventAsync(live, "VoteTaken", $"remove voter {remove.Pod}", cancellationToken);
+                return await RecordEventAsync("VoteTaken", $"remove voter {remove.Pod}");
             default:
                 return null;
         }
-    }
 
-    private async Task<string> RecordEventAsync(
-        KubeObject live,
-        string reason,
-        string description,
-        CancellationToken cancellationToken
-    )
-    {
-        await events.RecordAsync(live, reason, description, isWarning: false, cancellationToken);
-        return description;
+        async Task<string> RecordEventAsync(string reason, string description)
+        {
+            await events.RecordAsync(live, reason, description, isWarning: false, cancellationToken);
+            return description;
+        }
     }
 }
