@@ -186,6 +186,13 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     public T? FindEffect<T>()
         where T : Effect => Snapshot.FindEffect<T>();
 
+    /// <summary>Adds to <see cref="RepairWaits"/>, and lets the later steps run, which may end the wait.</summary>
+    public ClusterStepResult WaitAside(string reason)
+    {
+        RepairWaits.Add(reason);
+        return new ClusterStepResult.Continue();
+    }
+
     /// <summary>
     /// Adopts the number of brokers of a plan that has postponed an autoscaler's scale-in, so that the steps treat the
     /// surplus brokers like all others. The reconciler requests the scale-in again after this run.

@@ -38,10 +38,7 @@ internal sealed class NodeReplacementStep(
         if (run.Live is not { } live || run.FindEffect<ClusterEffect.ReplaceNode>() is not { } effect)
             return new ClusterStepResult.Continue();
         if (operations.Find(run, effect.Request).FirstOrDefault() is not { } operation)
-        {
-            run.RepairWaits.Add(run.RecordWait);
-            return new ClusterStepResult.Continue();
-        }
+            return run.WaitAside(run.RecordWait);
 
         var node = NodeObjects
             .Of(ReadableClusters.Read(live), run.Observed)
@@ -117,11 +114,8 @@ internal sealed class NodeReplacementStep(
     }
 
     /// <summary>Lets the later steps run, because they may remove the obstacle.</summary>
-    private static ClusterStepResult.Continue Postpone(ClusterRun run, NodeObjects node, string obstacle)
-    {
-        run.RepairWaits.Add($"{obstacle}, before {node.Name} is replaced");
-        return new ClusterStepResult.Continue();
-    }
+    private static ClusterStepResult Postpone(ClusterRun run, NodeObjects node, string obstacle) =>
+        run.WaitAside($"{obstacle}, before {node.Name} is replaced");
 
     /// <summary>An automatic request can be old, so self-healing must still come to the same decision.</summary>
     private async Task<bool> IsStillNeededAsync(

@@ -25,10 +25,7 @@ internal sealed class RemountStep(
         if (run.Live is not { } live || run.FindEffect<ClusterEffect.RemountVolumes>() is not { } effect)
             return new ClusterStepResult.Continue();
         if (operations.Find(run, effect.Request).FirstOrDefault() is not { } operation)
-        {
-            run.RepairWaits.Add(run.RecordWait);
-            return new ClusterStepResult.Continue();
-        }
+            return run.WaitAside(run.RecordWait);
 
         var key = new ObjectKey(ResourceType.Pods, live.Key.Namespace, effect.Pod);
         if (run.Observed.Find(key) is not { IsTerminating: false } pod || pod.Uid != effect.PodUid)
@@ -54,10 +51,7 @@ internal sealed class RemountStep(
                 },
             };
             if (await pods.DeleteAsync(run, deletion, cancellationToken) is { } obstacle)
-            {
-                run.RepairWaits.Add($"{obstacle}, before {node.Name} restarts");
-                return new ClusterStepResult.Continue();
-            }
+                return run.WaitAside($"{obstacle}, before {node.Name} restarts");
         }
         else
             await operation.WithdrawAsync(cancellationToken);

@@ -28,7 +28,7 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
         if (!isPlanned && !isEdited)
             return new ClusterStepResult.Continue();
         if (run.Nodes.Roles.Any(role => role.Ready < role.Desired))
-            return isPlanned ? WaitAside(run, "all nodes to be ready") : new ClusterStepResult.Continue();
+            return isPlanned ? run.WaitAside("all nodes to be ready") : new ClusterStepResult.Continue();
 
         try
         {
@@ -37,12 +37,12 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
         }
         catch (ServerApiException failure)
         {
-            return WaitAside(run, $"Kafka to replicate its internal topics ({failure.Message})");
+            return run.WaitAside($"Kafka to replicate its internal topics ({failure.Message})");
         }
 
         run.AreInternalTopicsMet = true;
         return isPlanned
-            ? WaitAside(run, "all replicas of the internal topics to be in sync")
+            ? run.WaitAside("all replicas of the internal topics to be in sync")
             : new ClusterStepResult.Continue();
     }
 
@@ -51,19 +51,13 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
         (delta.Path == "spec.brokers.replicas" && delta.Before?.GetInt32() is not >= 3)
         || delta.Path.StartsWith("spec.brokerPools", StringComparison.Ordinal);
 
-    private static ClusterStepResult.Continue WaitAside(ClusterRun run, string reason)
-    {
-        run.RepairWaits.Add(reason);
-        return new ClusterStepResult.Continue();
-    }
-
     /// <returns>Null if there is nothing to write.</returns>
     private async Task<ClusterStepResult?> AdvanceAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         var (admin, live) = (kafka.For(run.Cluster.Key), run.Live!);
         var clusterId = (await admin.DescribeClusterAsync(cancellationToken)).ClusterId;
         if (clusterId != live.Status.ClusterId)
-            return WaitAside(run, $"status.clusterId to match the cluster that responds ({clusterId})");
+            return run.WaitAside($"status.clusterId to match the cluster that responds ({clusterId})");
         var topics = await admin.DescribeTopicsAsync(InternalTopics.Names, cancellationToken);
         facts.Set(live, topics);
         var planned = run.FindEffect<ClusterEffect.ReplicateInternalTopics>()?.Goals ?? [];
@@ -80,7 +74,7 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
             {
                 // Nothing can be copied, and a new minimum would clear the eligible leaders (KIP-966).
                 return topic.Partitions.FirstOrDefault(partition => partition.Leader is null) is { } offline
-                    ? WaitAside(run, $"{topic.Name}-{offline.Id} to have a leader")
+                    ? run.WaitAside($"{topic.Name}-{offline.Id} to have a leader")
                     : await CopyAsync(run, goal, status, cancellationToken);
             }
 
@@ -104,10 +98,10 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
         var admin = kafka.For(run.Cluster.Key);
         var placement = await admin.DescribePlacementAsync(cancellationToken);
         if (run.Cluster.BrokerIds().Except(placement.Cluster.Brokers.Select(broker => broker.Id)).Count > 0)
-            return WaitAside(run, "Kafka to list all brokers");
+            return run.WaitAside("Kafka to list all brokers");
         var plan = InternalTopics.PlanMoves(goal, run.Cluster, placement);
         if (plan.Blocked is [var obstacle, ..])
-            return WaitAside(run, $"room for more replicas ({obstacle})");
+            return run.WaitAside($"room for more replicas ({obstacle})");
         if (plan.IsEmpty && !placement.Reassignments.Any(move => move.Partition.Topic == goal.Topic))
         {
             await new ReplicaThrottle(admin).FinishTopicAsync(
@@ -149,7 +143,7 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
         }
 
         if (begin.Batch.ExceptFailed(errors) is not { IsEmpty: false } started)
-            return WaitAside(run, $"Kafka to move {errors[0].Partition}: {errors[0].Message}");
+            return run.WaitAside($"Kafka to move {errors[0].Partition}: {errors[0].Message}");
 
         // The batch has started, so the audit log needs it even if the process is stopping.
         await reporter.ReportBatchStartedAsync(run, run.Live, description, remaining, started, CancellationToken.None);
