@@ -43,17 +43,41 @@ internal sealed class CanaryProber(
     {
         using var client = clients.Create(cluster);
         using var reporter = new CanaryReporter(cluster, sinks, metrics, time, logger);
-        while (!await TryRefreshEndpointAsync(client, reporter, findTarget, cancellationToken))
+        while (!await TryRefreshEndpointAsync(cancellationToken))
             await Task.Delay(EndpointInterval, time, cancellationToken);
 
         await using var tasks = new ConcurrentTasks(cancellationToken);
         var metadata = new CanaryMetadataCache(client, settings.Timeout, findTarget, tasks, reporter, time);
-        tasks.Start(token => RefreshEndpointAsync(client, reporter, findTarget, token));
+        tasks.Start(RefreshEndpointAsync);
         tasks.Start(token => PollAsync(metadata, token));
-        await WaitForMetadataAsync(metadata, settings, findTarget, reporter, tasks, cancellationToken);
-
         var context = new ProbeContext(client, metadata, reporter, settings.Timeout, time);
+        await WaitForMetadataAsync(context, settings.Interval, findTarget, tasks, cancellationToken);
         await ProbeAsync(context, settings.Interval, tasks, cancellationToken);
+
+        async Task RefreshEndpointAsync(CancellationToken token)
+        {
+            while (true)
+            {
+                await Task.Delay(EndpointInterval, time, token);
+                await TryRefreshEndpointAsync(token);
+            }
+        }
+
+        async Task<bool> TryRefreshEndpointAsync(CancellationToken token)
+        {
+            try
+            {
+                await client.RefreshEndpointAsync(token);
+                return true;
+            }
+            catch (ServerApiException failure)
+            {
+                // A new cluster has no client certificate yet.
+                if (findTarget() is { HasStarted: true })
+                    reporter.ReportObstacle(failure.Message);
+                return false;
+            }
+        }
     }
 
     private async Task ProbeAsync(
@@ -92,35 +116,37 @@ internal sealed class CanaryProber(
     /// either, so each broker gets a failed probe in each interval.
     /// </summary>
     private async Task WaitForMetadataAsync(
-        CanaryMetadataCache metadata,
-        CanarySettings settings,
+        ProbeContext context,
+        TimeSpan interval,
         Func<CanaryTarget?> findTarget,
-        CanaryReporter reporter,
         ConcurrentTasks tasks,
         CancellationToken cancellationToken
     )
     {
         DateTimeOffset? nextFailureAt = null;
-        while (metadata.Current is null)
+        while (context.Metadata.Current is null)
         {
             await tasks.ReapAsync();
             var now = time.GetUtcNow();
-            if (metadata.IsRejected || findTarget() is not { HasStarted: true } target)
+            if (context.Metadata.IsRejected || findTarget() is not { HasStarted: true } target)
             {
                 nextFailureAt = null;
             }
             else if (now >= (nextFailureAt ??= now + BootstrapTimeout))
             {
-                nextFailureAt = now + settings.Interval;
-                var reason = $"no broker has responded: {metadata.LastFailure}";
+                nextFailureAt = now + interval;
+                var reason = $"no broker has responded: {context.Metadata.LastFailure}";
                 var brokers = target.Policy.AllowsReplicaMoves
                     ? Enumerable.Range(0, target.Brokers)
                     : Enumerable.Repeat(UnknownBroker, target.Brokers);
                 foreach (var broker in brokers)
-                    reporter.Report(new ProbeResult(now, broker, ProbeOutcome.ProduceFailed, null, null), reason);
+                    context.Reporter.Report(
+                        new ProbeResult(now, broker, ProbeOutcome.ProduceFailed, null, null),
+                        reason
+                    );
             }
 
-            await Task.Delay(Min(settings.Interval, MetadataInterval), time, cancellationToken);
+            await Task.Delay(Min(interval, MetadataInterval), time, cancellationToken);
         }
     }
 
@@ -130,41 +156,6 @@ internal sealed class CanaryProber(
         {
             metadata.Refresh();
             await Task.Delay(MetadataInterval, time, cancellationToken);
-        }
-    }
-
-    private async Task RefreshEndpointAsync(
-        ICanaryClient client,
-        CanaryReporter reporter,
-        Func<CanaryTarget?> findTarget,
-        CancellationToken cancellationToken
-    )
-    {
-        while (true)
-        {
-            await Task.Delay(EndpointInterval, time, cancellationToken);
-            await TryRefreshEndpointAsync(client, reporter, findTarget, cancellationToken);
-        }
-    }
-
-    private static async Task<bool> TryRefreshEndpointAsync(
-        ICanaryClient client,
-        CanaryReporter reporter,
-        Func<CanaryTarget?> findTarget,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            await client.RefreshEndpointAsync(cancellationToken);
-            return true;
-        }
-        catch (ServerApiException failure)
-        {
-            // A new cluster has no client certificate yet.
-            if (findTarget() is { HasStarted: true })
-                reporter.ReportObstacle(failure.Message);
-            return false;
         }
     }
 

@@ -44,9 +44,7 @@ internal sealed class CanaryTopicReconciler(
         CancellationToken cancellationToken
     )
     {
-        var isOverdue =
-            state.PostponedAt is { } start && time.GetElapsedTime(start) >= CanaryTopicPlanner.MaxPostponement;
-        var step = await TakeStepAsync(cluster, findTarget, state, isOverdue, cancellationToken);
+        var step = await TakeStepAsync(cluster, findTarget, state, cancellationToken);
         if (step is CanaryTopicStep.None)
             state.PostponedAt = null;
         else if (step is CanaryTopicStep.Postpone)
@@ -64,20 +62,41 @@ internal sealed class CanaryTopicReconciler(
         CancellationToken cancellationToken
     )
     {
-        var isRemoved =
-            target is { HasReadyBroker: true, IsSuspended: false, Policy.AllowsDeletion: true }
-            && await TryRemoveAsync(cluster, confirm, cancellationToken);
-        return isRemoved ? RemovalInterval : RemovalRetryDelay;
+        if (target is not { HasReadyBroker: true, IsSuspended: false, Policy.AllowsDeletion: true })
+            return RemovalRetryDelay;
+        var exists = false;
+        try
+        {
+            var admin = kafka.For(cluster);
+            exists = await FindTopicAsync(admin, cancellationToken) is not null;
+            if (exists && !await confirm(cancellationToken))
+                return RemovalRetryDelay;
+            if (exists && await admin.DeleteTopicAsync(CanaryTopic.Name, cancellationToken))
+                logger.CanaryTopicChanged(cluster, "deleted it, because the canary is disabled");
+            return RemovalInterval;
+        }
+        catch (ServerApiException failure) when (exists)
+        {
+            _failures.Report(cluster, failure);
+            return RemovalRetryDelay;
+        }
+        catch (ServerApiException failure)
+        {
+            // Most clusters never had a canary, and the health check reports that Kafka is unreachable.
+            logger.CanaryRequestFailed(cluster, failure.Message);
+            return RemovalRetryDelay;
+        }
     }
 
     private async Task<CanaryTopicStep> TakeStepAsync(
         ResourceKey cluster,
         Func<CanaryTarget?> findTarget,
         CanaryTopicState state,
-        bool isOverdue,
         CancellationToken cancellationToken
     )
     {
+        var isOverdue =
+            state.PostponedAt is { } start && time.GetElapsedTime(start) >= CanaryTopicPlanner.MaxPostponement;
         if (findTarget() is not { HasReadyBroker: true, IsSuspended: false } target)
             return new CanaryTopicStep.None();
         try
@@ -87,7 +106,7 @@ internal sealed class CanaryTopicReconciler(
             var topic = await FindTopicAsync(admin, cancellationToken);
             if (time.GetElapsedTime(state.UnusedBrokersReadAt) >= UnusedBrokersLifetime)
                 state.UnusedBrokers = [];
-            var step = Plan(findTarget(), brokers, topic, state, isOverdue);
+            var step = Plan(brokers, topic);
             if (target.Policy.AllowsReplicaMoves && step is (CanaryTopicStep.AddPartitions or CanaryTopicStep.Reassign))
             {
                 state.UnusedBrokers = CanaryTopicPlanner.FindUnusedBrokers(
@@ -95,7 +114,7 @@ internal sealed class CanaryTopicReconciler(
                 );
                 state.UnusedBrokersReadAt = time.GetTimestamp();
                 // Kafka may have taken long to respond, and a drain may have started in that time.
-                step = Plan(findTarget(), brokers, topic, state, isOverdue);
+                step = Plan(brokers, topic);
             }
 
             if (await ApplyAsync(admin, step, cancellationToken) is { } description)
@@ -108,18 +127,15 @@ internal sealed class CanaryTopicReconciler(
             _failures.Report(cluster, failure);
             return new CanaryTopicStep.None();
         }
-    }
 
-    private static CanaryTopicStep Plan(
-        CanaryTarget? target,
-        ImmutableArray<BrokerView> brokers,
-        TopicView? topic,
-        CanaryTopicState state,
-        bool isOverdue
-    ) =>
-        target is null
-            ? new CanaryTopicStep.None()
-            : CanaryTopicPlanner.Next(target with { UnusedBrokers = state.UnusedBrokers }, brokers, topic, isOverdue);
+        CanaryTopicStep Plan(ImmutableArray<BrokerView> brokers, TopicView? topic)
+        {
+            if (findTarget() is not { } current)
+                return new CanaryTopicStep.None();
+            current = current with { UnusedBrokers = state.UnusedBrokers };
+            return CanaryTopicPlanner.Next(current, brokers, topic, isOverdue);
+        }
+    }
 
     /// <returns>What was changed; null if the step changes nothing.</returns>
     private static async Task<string?> ApplyAsync(
@@ -147,36 +163,6 @@ internal sealed class CanaryTopicReconciler(
                 return $"elected the preferred leaders of {Print.Count(partitions.Length, "partition")}";
             default:
                 return null;
-        }
-    }
-
-    private async Task<bool> TryRemoveAsync(
-        ResourceKey cluster,
-        Func<CancellationToken, Task<bool>> confirm,
-        CancellationToken cancellationToken
-    )
-    {
-        var exists = false;
-        try
-        {
-            var admin = kafka.For(cluster);
-            exists = await FindTopicAsync(admin, cancellationToken) is not null;
-            if (exists && !await confirm(cancellationToken))
-                return false;
-            if (exists && await admin.DeleteTopicAsync(CanaryTopic.Name, cancellationToken))
-                logger.CanaryTopicChanged(cluster, "deleted it, because the canary is disabled");
-            return true;
-        }
-        catch (ServerApiException failure) when (exists)
-        {
-            _failures.Report(cluster, failure);
-            return false;
-        }
-        catch (ServerApiException failure)
-        {
-            // Most clusters never had a canary, and the health check reports that Kafka is unreachable.
-            logger.CanaryRequestFailed(cluster, failure.Message);
-            return false;
         }
     }
 
