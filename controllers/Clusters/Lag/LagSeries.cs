@@ -9,7 +9,7 @@ namespace GitOpsKafka.Controllers.Clusters.Lag;
 /// Converts the lag of one cluster into at most a given number of series. It spends that budget on the totals of all
 /// groups before the partitions of any group. Unknown values are omitted. Not thread-safe.
 /// </summary>
-internal sealed class LagSeries
+internal sealed class LagSeries(ResourceKey cluster, int maxSeries)
 {
     /// <summary>Below this lag, groups are ordered by name, so that each poll selects the same groups.</summary>
     private const double BehindSeconds = 60;
@@ -17,16 +17,8 @@ internal sealed class LagSeries
     /// <summary>A group without members that is this far behind is probably no longer used.</summary>
     private const double AbandonedSeconds = 24 * 60 * 60;
 
-    private readonly ResourceKey _cluster;
-    private readonly int _maxSeries;
     private readonly List<GaugeSample> _exported = [];
     private int _dropped;
-
-    private LagSeries(ResourceKey cluster, int maxSeries)
-    {
-        _cluster = cluster;
-        _maxSeries = maxSeries;
-    }
 
     /// <summary>Returns the lag series, and the series about the poll, which do not count toward the limit.</summary>
     public static List<GaugeSample> Of(ResourceKey cluster, LagSnapshot snapshot, int maxSeries) =>
@@ -164,7 +156,7 @@ internal sealed class LagSeries
 
     private bool TryAdd(GaugeSample[] samples)
     {
-        if (_exported.Count + samples.Length > _maxSeries)
+        if (_exported.Count + samples.Length > maxSeries)
             return false;
         _exported.AddRange(samples);
         return true;
@@ -172,5 +164,5 @@ internal sealed class LagSeries
 
     /// <returns>No sample if the value is unknown.</returns>
     private GaugeSample[] Sample(GaugeFamily family, double? value, params ReadOnlySpan<string> labels) =>
-        value is null ? [] : [new GaugeSample(family, value.Value, [_cluster.Namespace, _cluster.Name, .. labels])];
+        value is null ? [] : [new GaugeSample(family, value.Value, [cluster.Namespace, cluster.Name, .. labels])];
 }
