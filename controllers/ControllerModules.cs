@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Controllers.Backups;
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Certificates;
@@ -12,6 +13,7 @@ using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Migrations;
 using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Schemas;
 using GitOpsKafka.Controllers.Sources;
 using GitOpsKafka.Controllers.Topics;
@@ -53,5 +55,6 @@ public static class ControllerModules
             .AddMigrations();
 
     /// <summary>Adds the loops that only export metrics, on which no change depends.</summary>
-    internal static IServiceCollection AddExporters(this IServiceCollection services) => services.AddConsumerLag();
+    internal static IServiceCollection AddExporters(this IServiceCollection services) =>
+        services.AddLoop<LagLoop>().AddSingleton<IGaugeSource>(provider => provider.GetRequiredService<LagLoop>());
 }

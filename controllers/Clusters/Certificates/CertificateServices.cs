@@ -1,6 +1,5 @@
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -12,14 +11,7 @@ namespace GitOpsKafka.Controllers.Clusters.Certificates;
 /// <summary>Registers the services that manage cluster certificates.</summary>
 internal static class CertificateServices
 {
-    /// <summary>Adds the services that issue certificates before the nodes are created.</summary>
-    public static IServiceCollection AddCertificateReconciler(this IServiceCollection services)
-    {
-        services.TryAddSingleton(new CertificateTimes());
-        return services.AddSingleton<CertificateReconciler>();
-    }
-
-    /// <summary>Adds the services that renew certificates while the process runs.</summary>
+    /// <summary>Adds the services that issue certificates before the nodes are created, and renew them later.</summary>
     public static IServiceCollection AddCertificates(this IServiceCollection services, IConfiguration section)
     {
         services.AddOptionsWithValidateOnStart<CertificateOptions, CertificateOptionsValidator>().Bind(section);
@@ -31,6 +23,7 @@ internal static class CertificateServices
         ));
         services.TryAddSingleton<CertificateMetrics>();
         return services
+            .AddSingleton<CertificateReconciler>()
             .AddSingleton<ServedCertificateReader>()
             .AddSingleton<BrokerCertificateReloader>()
             .AddSingleton<CertificateRestartAnnotator>()

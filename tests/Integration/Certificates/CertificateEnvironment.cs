@@ -168,6 +168,5 @@ internal sealed class CertificateEnvironment : IAsyncDisposable
                 new WatchCaches(_cluster.Api, null, TimeProvider.System, new Random(1), NullLoggerFactory.Instance)
             )
             .AddCertificates(new ConfigurationBuilder().Build().GetSection("Certificates"))
-            .AddCertificateReconciler()
             .BuildServiceProvider();
 }

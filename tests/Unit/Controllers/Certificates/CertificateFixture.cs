@@ -99,7 +99,6 @@ internal sealed class CertificateFixture : IKafkaAdminProvider, ITlsProbe, IEven
             .AddSingleton<WorkerAssignment>()
             .AddSingleton(new WatchCaches(Api, null, Clock, new Random(1), NullLoggerFactory.Instance))
             .AddCertificates(new ConfigurationBuilder().Build().GetSection("Certificates"))
-            .AddCertificateReconciler()
             .BuildServiceProvider();
         _workers.Add(worker);
         return worker;
