@@ -23,6 +23,7 @@ internal sealed class MoveReporter(OutcomeReporter reporter, TimeProvider time)
     /// </summary>
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
+    /// <summary>Reports even if the process is stopping, so that the audit log does not lack the batch.</summary>
     /// <param name="live">The live resource that the change belongs to.</param>
     /// <param name="step">The description of the step that the moves belong to.</param>
     /// <param name="moves">The moves that have started; never empty.</param>
@@ -31,8 +32,7 @@ internal sealed class MoveReporter(OutcomeReporter reporter, TimeProvider time)
         KubeObject? live,
         string step,
         RemainingMoves statistics,
-        ImmutableArray<PartitionMove> moves,
-        CancellationToken cancellationToken
+        ImmutableArray<PartitionMove> moves
     )
     {
         run.RecordOnce(step);
@@ -48,7 +48,7 @@ internal sealed class MoveReporter(OutcomeReporter reporter, TimeProvider time)
         var progress = run.ProgressOf(step, done, total);
         var events = moves.Chunk(MaxMovesPerEvent).Select(chunk => progress with { Moves = [.. chunk] }).ToList();
         run.Moves.ReportedAt = time.GetTimestamp();
-        await reporter.ReportProgressAsync(live, events, $"{step}: {text}", cancellationToken);
+        await reporter.ReportProgressAsync(live, events, $"{step}: {text}", CancellationToken.None);
     }
 
     /// <summary>

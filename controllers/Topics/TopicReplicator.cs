@@ -181,16 +181,8 @@ internal sealed class TopicReplicator(
                     "PartitionsNotMoved",
                     $"{errors[0].Partition} cannot be reassigned: {errors[0].Message}"
                 );
-            // The batch has started, so report it even if the process is stopping. Otherwise the audit log would lack
-            // it.
-            await reporter.ReportBatchStartedAsync(
-                run,
-                observed.Find(run.Desired.Manifest.Key),
-                step,
-                statistics,
-                begin.Batch.ExceptFailed(errors),
-                CancellationToken.None
-            );
+            var live = observed.Find(run.Desired.Manifest.Key);
+            await reporter.ReportBatchStartedAsync(run, live, step, statistics, begin.Batch.ExceptFailed(errors));
             return new StepResult.Replan();
         }
 

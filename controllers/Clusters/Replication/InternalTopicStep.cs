@@ -145,8 +145,7 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
         if (begin.Batch.ExceptFailed(errors) is not { IsEmpty: false } started)
             return run.WaitAside($"Kafka to move {errors[0].Partition}: {errors[0].Message}");
 
-        // The batch has started, so the audit log needs it even if the process is stopping.
-        await reporter.ReportBatchStartedAsync(run, run.Live, description, remaining, started, CancellationToken.None);
+        await reporter.ReportBatchStartedAsync(run, run.Live, description, remaining, started);
         return new ClusterStepResult.Replan();
     }
 

@@ -87,16 +87,8 @@ internal sealed class PartitionReassigner(
                 return new ClusterStepResult.Replan();
             case MoveStep.Begin begin when errors.Length < begin.Batch.Moves.Length:
                 run.Pausing.MovesBeganAt ??= time.GetUtcNow();
-                // The batch has started, so report it even if the process is stopping. Otherwise the audit log would
-                // lack it.
-                await moveReporter.ReportBatchStartedAsync(
-                    run,
-                    run.Live,
-                    DescribeStep(moves),
-                    statistics,
-                    begin.Batch.ExceptFailed(errors),
-                    CancellationToken.None
-                );
+                var started = begin.Batch.ExceptFailed(errors);
+                await moveReporter.ReportBatchStartedAsync(run, run.Live, DescribeStep(moves), statistics, started);
                 return new ClusterStepResult.Replan();
             case MoveStep.Begin:
                 return new ClusterStepResult.Wait($"Kafka to move {errors[0].Partition}: {errors[0].Message}");
