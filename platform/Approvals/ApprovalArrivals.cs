@@ -1,4 +1,3 @@
-using System.Globalization;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
@@ -149,9 +148,7 @@ public class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResource, Re
     private bool HasArrived(KubeObject? before, KubeObject after, string annotation)
     {
         var written = FieldOwners.LastWriteTime(after, $"metadata.annotations[{annotation}]");
-        var isRecent =
-            written.Length == 0
-            || DateTimeOffset.Parse(written, CultureInfo.InvariantCulture) >= startedAt - MaxClockSkew;
+        var isRecent = written is null || written >= startedAt - MaxClockSkew;
         return IsNew(after, after.Annotation(annotation)!) && before is not null && isRecent;
     }
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using System.Text.Json;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds;
@@ -38,11 +37,7 @@ public static class Suspension
     /// <summary>
     /// Returns the time of the last write by the field manager that suspended the resource, or null if it is unknown.
     /// </summary>
-    public static DateTimeOffset? Since(KubeObject live)
-    {
-        var text = FieldOwners.LastWriteTime(live, PathOf(live));
-        return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var time) ? time : null;
-    }
+    public static DateTimeOffset? Since(KubeObject live) => FieldOwners.LastWriteTime(live, PathOf(live));
 
     /// <summary>Returns the sorted field managers that suspended the resource. Empty if a commit did.</summary>
     public static ImmutableArray<string> ManagersOf(KubeObject live) => FieldOwners.ManagersOf(live, PathOf(live));

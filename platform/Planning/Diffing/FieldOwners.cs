@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
@@ -56,17 +57,15 @@ public static class FieldOwners
         ];
     }
 
-    /// <summary>
-    /// Returns the time of the last write by an owner of the field, in the format of the API server. Empty if the field
-    /// has no owner.
-    /// </summary>
-    internal static string LastWriteTime(KubeObject live, string path) =>
+    /// <summary>Returns the time of the last write by an owner of the field, or null if there is no owner.</summary>
+    internal static DateTimeOffset? LastWriteTime(KubeObject live, string path) =>
         ManagedFields
             .WithTimes(live)
             .Where(entry => OwnedPaths.Overlap(entry, live.Key.Type, path))
             .Select(entry => Text(entry, "time"u8))
-            .Max(StringComparer.Ordinal)
-        ?? "";
+            .Max(text =>
+                DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var time) ? time : (DateTimeOffset?)null
+            );
 
     /// <summary>
     /// Returns whether another field manager also owns the field, so that it would remain if the given manager released

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
@@ -31,7 +30,7 @@ public static class ChangeStart
     )
     {
         if (isWritten)
-            return WriteTimeOf(live, MetadataKeys.DesiredHash);
+            return FieldOwners.LastWriteTime(live, $"metadata.annotations[{MetadataKeys.DesiredHash}]");
         return request.Deltas.Any(delta => delta.Path == ClusterRequest.Rebalance.Path)
             ? OfRebalance(live, observed)
             : null;
@@ -77,11 +76,5 @@ public static class ChangeStart
             return null;
         var earliest = changeStart < firstReplaced ? changeStart : workBegan;
         return firstReplaced - ShutdownTime > earliest ? firstReplaced - ShutdownTime : earliest;
-    }
-
-    private static DateTimeOffset? WriteTimeOf(KubeObject live, string annotation)
-    {
-        var text = FieldOwners.LastWriteTime(live, $"metadata.annotations[{annotation}]");
-        return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var time) ? time : null;
     }
 }

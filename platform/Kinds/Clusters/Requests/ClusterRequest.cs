@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
-using System.Globalization;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
@@ -160,12 +159,5 @@ public sealed class ClusterRequest : OperationType
     private IEnumerable<KafkaOperation> UnfinishedIn(KubeObject live, ObservedState observed) =>
         RecordsOf(live, observed).Where(record => !record.IsFinished);
 
-    private DateTimeOffset? FindRequestTime(KubeObject live) =>
-        DateTimeOffset.TryParse(
-            FieldOwners.LastWriteTime(live, AnnotationPath),
-            CultureInfo.InvariantCulture,
-            out var time
-        )
-            ? time
-            : null;
+    private DateTimeOffset? FindRequestTime(KubeObject live) => FieldOwners.LastWriteTime(live, AnnotationPath);
 }

@@ -40,8 +40,14 @@ public sealed class ListedObjectsTests
 
         Assert.Equal(first.At("metadata", "managedFields"), second.At("metadata", "managedFields"));
         Assert.Equal(["gitopskafka", "helm"], ManagedFields.Of(third).Select(entry => entry.Text("manager")));
-        Assert.Equal("2027-01-05T10:01:00Z", FieldOwners.LastWriteTime(first, "spec.partitions"));
-        Assert.Equal("2027-01-05T10:03:00Z", FieldOwners.LastWriteTime(second, "spec.partitions"));
+        Assert.Equal(
+            new DateTimeOffset(2027, 1, 5, 10, 1, 0, TimeSpan.Zero),
+            FieldOwners.LastWriteTime(first, "spec.partitions")
+        );
+        Assert.Equal(
+            new DateTimeOffset(2027, 1, 5, 10, 3, 0, TimeSpan.Zero),
+            FieldOwners.LastWriteTime(second, "spec.partitions")
+        );
 
         static string Entry(string manager, string time) =>
             SpecEntry.Replace(
