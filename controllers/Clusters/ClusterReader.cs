@@ -25,7 +25,7 @@ internal sealed class ClusterReader(
     ILogger<ClusterReader> logger
 )
 {
-    private readonly MessageDeduplicator _placementFailures = new(time);
+    private readonly FailureLog _placementFailures = new("read the replica placement of", time, logger);
 
     /// <summary>Observes a KafkaCluster, its generated objects and its pods. It does not query Kafka.</summary>
     public async Task<ObservedState> ObserveClusterAsync(ObjectKey key, CancellationToken cancellationToken)
@@ -69,21 +69,11 @@ internal sealed class ClusterReader(
     }
 
     /// <summary>Queries Kafka for the health of the quorum and of all partitions, including internal ones.</summary>
-    public async Task<Observed<KafkaHealthView>> ObserveHealthAsync(
+    public Task<Observed<KafkaHealthView>> ObserveHealthAsync(
         KafkaCluster cluster,
         ObservedState observed,
         CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            return new Observed<KafkaHealthView>.Known(await QueryHealthAsync(cluster, observed, cancellationToken));
-        }
-        catch (ServerApiException exception)
-        {
-            return new Observed<KafkaHealthView>.Unknown(exception.Message);
-        }
-    }
+    ) => TryQueryAsync(() => QueryHealthAsync(cluster, observed, cancellationToken));
 
     /// <inheritdoc cref="ObserveHealthAsync"/>
     /// <exception cref="ServerApiException">No broker is reachable.</exception>
@@ -106,23 +96,14 @@ internal sealed class ClusterReader(
     /// <summary>
     /// Queries the controllers directly, because a broker in ZooKeeper mode does not forward that request.
     /// </summary>
-    public async Task<Observed<QuorumView>> ObserveControllersAsync(
+    public Task<Observed<QuorumView>> ObserveControllersAsync(
         KafkaCluster cluster,
         ObservedState observed,
         CancellationToken cancellationToken
     )
     {
-        try
-        {
-            var controllers = MigrationEndpoints.ControllersOf(cluster, observed);
-            return new Observed<QuorumView>.Known(
-                await kafka.For(cluster.Key).DescribeControllersAsync(controllers, cancellationToken)
-            );
-        }
-        catch (ServerApiException exception)
-        {
-            return new Observed<QuorumView>.Unknown(exception.Message);
-        }
+        var controllers = MigrationEndpoints.ControllersOf(cluster, observed);
+        return TryQueryAsync(() => kafka.For(cluster.Key).DescribeControllersAsync(controllers, cancellationToken));
     }
 
     /// <summary>Adds the placement of all replicas, or leaves it unknown and logs why the request failed.</summary>
@@ -137,13 +118,12 @@ internal sealed class ClusterReader(
         try
         {
             var view = await kafka.For(cluster).DescribePlacementAsync(cancellationToken);
-            _placementFailures.Clear(ResourceKinds.ObjectOf(cluster));
+            _placementFailures.Clear(cluster);
             return observed.WithView(cluster, view with { Rates = rates ?? view.Rates });
         }
         catch (ServerApiException exception)
         {
-            if (_placementFailures.IsNew(ResourceKinds.ObjectOf(cluster), exception.Message))
-                logger.PlacementUnknown(cluster, exception.Message);
+            _placementFailures.Report(cluster, exception);
             return observed;
         }
     }
@@ -196,6 +176,18 @@ internal sealed class ClusterReader(
             // StorageClasses are cluster-scoped, so the worker may lack permission to read them. Kubernetes then
             // rejects an unsupported expansion itself.
             return null;
+        }
+    }
+
+    private static async Task<Observed<T>> TryQueryAsync<T>(Func<Task<T>> query)
+    {
+        try
+        {
+            return new Observed<T>.Known(await query());
+        }
+        catch (ServerApiException exception)
+        {
+            return new Observed<T>.Unknown(exception.Message);
         }
     }
 }

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rules;
 
@@ -24,6 +23,7 @@ internal sealed class MoveReporter(OutcomeReporter reporter, TimeProvider time)
     /// </summary>
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
+    /// <summary>Reports even if the process is stopping, so that the audit log does not lack the batch.</summary>
     /// <param name="live">The live resource that the change belongs to.</param>
     /// <param name="step">The description of the step that the moves belong to.</param>
     /// <param name="moves">The moves that have started; never empty.</param>
@@ -32,8 +32,7 @@ internal sealed class MoveReporter(OutcomeReporter reporter, TimeProvider time)
         KubeObject? live,
         string step,
         RemainingMoves statistics,
-        ImmutableArray<PartitionMove> moves,
-        CancellationToken cancellationToken
+        ImmutableArray<PartitionMove> moves
     )
     {
         run.RecordOnce(step);
@@ -46,23 +45,10 @@ internal sealed class MoveReporter(OutcomeReporter reporter, TimeProvider time)
         var (done, total) = isCopying
             ? (run.Moves.Total - statistics.Partitions, run.Moves.Total)
             : (moves.Length, moves.Length);
-        PlatformEvent[] events =
-        [
-            .. moves
-                .Chunk(MaxMovesPerEvent)
-                .Select(chunk => new PlatformEvent.ChangeProgressed(
-                    run.Request.ChangeId,
-                    run.Request.Resource,
-                    step,
-                    done,
-                    total
-                )
-                {
-                    Moves = [.. chunk],
-                }),
-        ];
+        var progress = run.ProgressOf(step, done, total);
+        var events = moves.Chunk(MaxMovesPerEvent).Select(chunk => progress with { Moves = [.. chunk] }).ToList();
         run.Moves.ReportedAt = time.GetTimestamp();
-        await reporter.ReportProgressAsync(run.Request, live, events, $"{step}: {text}", cancellationToken);
+        await reporter.ReportProgressAsync(live, events, $"{step}: {text}", CancellationToken.None);
     }
 
     /// <summary>
@@ -80,6 +66,7 @@ internal sealed class MoveReporter(OutcomeReporter reporter, TimeProvider time)
             return;
         run.Moves.ReportedAt = time.GetTimestamp();
         var (done, copying) = run.Moves.Measure(statistics, time);
-        await reporter.ReportCopyProgressAsync(run.Request, step, done, run.Moves.Total, copying, cancellationToken);
+        var progress = run.ProgressOf(step, done, run.Moves.Total) with { Copying = copying };
+        await reporter.ReportCopyProgressAsync(progress, cancellationToken);
     }
 }
