@@ -115,15 +115,6 @@ internal sealed class ObjectWriter(ObjectStore store, ServerValues values, TimeP
         {
             return draft(live);
         }
-        catch (ApplyConflictException conflict)
-        {
-            throw new KubernetesApiException(
-                System.Net.HttpStatusCode.Conflict,
-                "Conflict",
-                conflict.Message,
-                conflict
-            );
-        }
         catch (FormatException malformed)
         {
             throw ApiErrors.BadRequest(

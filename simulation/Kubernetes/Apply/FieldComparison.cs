@@ -6,78 +6,35 @@ namespace GitOpsKafka.Simulation.Kubernetes.Apply;
 /// <param name="Written">The fields that were added or changed.</param>
 internal sealed record FieldComparison(FieldSet Written, FieldSet Removed)
 {
-    public static FieldComparison Between(JsonNode? before, JsonNode? after, FieldRules rules)
-    {
-        var (written, removed) = Compare(before ?? new JsonObject(), after, rules, "");
-        return new FieldComparison(written, removed);
-    }
+    public static FieldComparison Between(JsonNode? before, JsonNode? after, FieldRules rules) =>
+        Compare(before ?? new JsonObject(), after, rules, "");
 
-    private static (FieldSet Written, FieldSet Removed) Compare(
-        JsonNode? before,
-        JsonNode? after,
-        FieldRules rules,
-        string path
-    ) =>
-        (before, after) switch
-        {
-            (JsonObject old, JsonObject current) when !rules.IsAtomic(path) => CompareChildren(
-                old.Select(field => ("f:" + field.Key, field.Value)),
-                current.Select(field => ("f:" + field.Key, field.Value)),
-                rules,
-                step => $"{path}.{step[2..]}"
-            ),
-            (JsonArray old, JsonArray current) when rules.MergeKeysOf(path) is { } keys => CompareChildren(
-                Items(old, keys, path),
-                Items(current, keys, path),
-                rules,
-                _ => path
-            ),
-            _ when JsonNode.DeepEquals(before, after) => (new FieldSet(), new FieldSet()),
-            _ => (Leaf(), new FieldSet()),
-        };
-
-    private static (FieldSet Written, FieldSet Removed) CompareChildren(
-        IEnumerable<(string Step, JsonNode? Value)> before,
-        IEnumerable<(string Step, JsonNode? Value)> after,
-        FieldRules rules,
-        Func<string, string> pathOf
-    )
+    private static FieldComparison Compare(JsonNode? before, JsonNode? after, FieldRules rules, string path)
     {
-        var (written, removed) = (new FieldSet(), new FieldSet());
-        var old = before.ToDictionary(field => field.Step, field => field.Value, StringComparer.Ordinal);
-        foreach (var (step, value) in after)
+        var changes = new FieldComparison(new FieldSet(), new FieldSet());
+        if (before?.GetType() != after?.GetType() || rules.ChildrenOf(before, path) is not { } earlier)
         {
-            if (!old.Remove(step, out var oldValue))
+            if (!JsonNode.DeepEquals(before, after))
+                changes.Written.MarkAsMember();
+            return changes;
+        }
+
+        var unmatched = earlier.ToDictionary(child => child.Step, StringComparer.Ordinal);
+        foreach (var child in rules.ChildrenOf(after, path)!)
+        {
+            if (!unmatched.Remove(child.Step, out var old))
             {
-                written.Put(step, AllFields(step, value, rules, pathOf(step)));
+                changes.Written.Put(child.Step, FieldSets.OfChild(child, rules));
                 continue;
             }
 
-            var (writtenBelow, removedBelow) = Compare(oldValue, value, rules, pathOf(step));
-            written.Put(step, writtenBelow);
-            removed.Put(step, removedBelow);
+            var below = Compare(old.Value, child.Value, rules, child.Path);
+            changes.Written.Put(child.Step, below.Written);
+            changes.Removed.Put(child.Step, below.Removed);
         }
 
-        foreach (var (step, value) in old)
-            removed.Put(step, AllFields(step, value, rules, pathOf(step)));
-        return (written, removed);
-    }
-
-    private static IEnumerable<(string Step, JsonNode? Value)> Items(JsonArray list, string[] keys, string path) =>
-        ListItems.Of(list, keys, path).Select(item => (item.Step, (JsonNode?)item.Item));
-
-    private static FieldSet AllFields(string step, JsonNode? value, FieldRules rules, string path)
-    {
-        var set = step.StartsWith("v:", StringComparison.Ordinal) ? Leaf() : FieldSets.Of(value, rules, path);
-        if (step.StartsWith("k:", StringComparison.Ordinal))
-            set.MarkAsMember();
-        return set;
-    }
-
-    private static FieldSet Leaf()
-    {
-        var leaf = new FieldSet();
-        leaf.MarkAsMember();
-        return leaf;
+        foreach (var child in unmatched.Values)
+            changes.Removed.Put(child.Step, FieldSets.OfChild(child, rules));
+        return changes;
     }
 }

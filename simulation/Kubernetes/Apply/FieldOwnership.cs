@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using System.Net;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Simulation.Kubernetes.Apply;
 
@@ -11,7 +13,7 @@ internal static class FieldOwnership
 {
     /// <summary>Returns the object and its managers after a server-side apply.</summary>
     /// <param name="live">Null if the object is new.</param>
-    /// <exception cref="ApplyConflictException">
+    /// <exception cref="KubernetesApiException">
     /// Another manager owns a field that would change, and <paramref name="force"/> is false.
     /// </exception>
     /// <exception cref="FormatException">A keyed list is malformed.</exception>
@@ -89,7 +91,7 @@ internal static class FieldOwnership
             .ThenBy(conflict => conflict.Path, StringComparer.Ordinal)
             .ToArray();
         if (conflicts.Length > 0)
-            throw new ApplyConflictException(DescribeConflicts(conflicts));
+            throw new KubernetesApiException(HttpStatusCode.Conflict, "Conflict", DescribeConflicts(conflicts));
     }
 
     private static string DescribeConflicts((string Owner, string Path)[] conflicts) =>

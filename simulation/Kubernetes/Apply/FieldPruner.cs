@@ -11,59 +11,23 @@ internal static class FieldPruner
     /// <param name="previouslyOwned">The fields that the manager owned before.</param>
     /// <param name="owned">The fields that any manager owns now.</param>
     public static void Prune(
-        JsonNode merged,
+        JsonNode? merged,
         FieldSet previouslyOwned,
         FieldSet owned,
         FieldRules rules,
         string path = ""
     )
     {
-        switch (merged)
+        foreach (var child in rules.ChildrenOf(merged, path) ?? [])
         {
-            case JsonObject map:
-                PruneObject(map, previouslyOwned, owned, rules, path);
-                break;
-            case JsonArray list when rules.MergeKeysOf(path) is { } keys:
-                PruneList(list, keys, previouslyOwned, owned, rules, path);
-                break;
-        }
-    }
-
-    private static void PruneObject(
-        JsonObject map,
-        FieldSet previouslyOwned,
-        FieldSet owned,
-        FieldRules rules,
-        string path
-    )
-    {
-        foreach (var (step, child) in previouslyOwned.Children)
-        {
-            var name = step[2..];
-            if (owned[step] is not { } kept)
-                map.Remove(name);
-            else if (map[name] is { } value)
-                Prune(value, child, kept, rules, $"{path}.{name}");
-        }
-    }
-
-    private static void PruneList(
-        JsonArray list,
-        string[] keys,
-        FieldSet previouslyOwned,
-        FieldSet owned,
-        FieldRules rules,
-        string path
-    )
-    {
-        foreach (var (step, item) in ListItems.Of(list, keys, path))
-        {
-            if (previouslyOwned[step] is not { } child)
+            if (previouslyOwned[child.Step] is not { } previous)
                 continue;
-            if (owned[step] is not { } kept)
-                list.Remove(item);
+            if (owned[child.Step] is { } kept)
+                Prune(child.Value, previous, kept, rules, child.Path);
+            else if (merged is JsonArray list)
+                list.Remove(child.Value);
             else
-                Prune(item, child, kept, rules, path);
+                merged!.AsObject().Remove(child.Step[2..]);
         }
     }
 }

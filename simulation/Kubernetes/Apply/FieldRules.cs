@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -70,6 +71,22 @@ internal sealed class FieldRules(ResourceType type)
             && path.Contains(".spec", StringComparison.Ordinal)
         );
 
+    /// <summary>Returns the fields of a map or the items of a keyed list, in their order.</summary>
+    /// <returns>Null if the value is replaced as a whole.</returns>
+    /// <exception cref="FormatException">A keyed list has an item without a key, or duplicate keys.</exception>
+    public List<ChildField>? ChildrenOf(JsonNode? value, string path) =>
+        value switch
+        {
+            JsonObject map when !IsAtomic(path) =>
+            [
+                .. map.Select(entry => new ChildField("f:" + entry.Key, entry.Value, $"{path}.{entry.Key}")),
+            ],
+            JsonArray list when MergeKeysOf(path) is { } keys => ListItems
+                .Of(list, keys, path)
+                .ConvertAll(item => new ChildField(item.Step, item.Item, path)),
+            _ => null,
+        };
+
     private static string FieldOf(string path) => path[(path.LastIndexOf('.') + 1)..];
 
     /// <summary>A status has one writer apart from its conditions, so its other lists can count as atomic.</summary>
@@ -78,3 +95,7 @@ internal sealed class FieldRules(ResourceType type)
             ? [key.Name]
             : null;
 }
+
+/// <summary>A field of a map, or an item of a keyed list.</summary>
+/// <param name="Step">Its name in the <c>fieldsV1</c> notation.</param>
+internal sealed record ChildField(string Step, JsonNode? Value, string Path);

@@ -25,21 +25,19 @@ internal static class FieldSets
     public static FieldSet Of(JsonNode? value, FieldRules rules, string path = "")
     {
         var set = new FieldSet();
-        switch (value)
-        {
-            case JsonObject { Count: > 0 } map when !rules.IsAtomic(path):
-                foreach (var (name, child) in map)
-                    set.Put("f:" + name, Of(child, rules, $"{path}.{name}"));
-                break;
-            case JsonArray { Count: > 0 } list when rules.MergeKeysOf(path) is { } keys:
-                foreach (var (step, item) in ListItems.Of(list, keys, path))
-                    set.Put(step, OfItem(item, rules, path));
-                break;
-            default:
-                set.MarkAsMember();
-                break;
-        }
+        foreach (var child in rules.ChildrenOf(value, path) ?? [])
+            set.Put(child.Step, OfChild(child, rules));
+        if (set.IsEmpty)
+            set.MarkAsMember();
+        return set;
+    }
 
+    /// <summary>Returns the fields below a child. An item of a list is also a member itself.</summary>
+    public static FieldSet OfChild(ChildField child, FieldRules rules)
+    {
+        var set = Of(child.Value, rules, child.Path);
+        if (!child.Step.StartsWith("f:", StringComparison.Ordinal))
+            set.MarkAsMember();
         return set;
     }
 
@@ -52,13 +50,6 @@ internal static class FieldSets
         foreach (var (step, child) in set.Children.Where(child => child.Key is not ("f:apiVersion" or "f:kind")))
             rest.Put(step, step == "f:metadata" ? WithoutSystemMetadata(child) : child);
         return rest;
-    }
-
-    private static FieldSet OfItem(JsonNode item, FieldRules rules, string path)
-    {
-        var set = item is JsonObject ? Of(item, rules, path) : new FieldSet();
-        set.MarkAsMember();
-        return set;
     }
 
     private static FieldSet WithoutSystemMetadata(FieldSet metadata)
