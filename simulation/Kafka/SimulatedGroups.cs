@@ -59,10 +59,9 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
             return false;
 
         _groups.Remove(id);
-        foreach (var (topic, partition) in topics.Partitions)
+        foreach (var (key, offset) in offsets)
         {
-            var key = new PartitionId(topic.Name, partition.Id);
-            if (offsets.TryGetValue(key, out var offset))
+            if (topics.FindPartition(key) is { } partition)
                 (partition.Records.Committed[id], _lastSet[(id, key)]) = (offset.Offset, offset);
         }
         return true;
@@ -111,10 +110,7 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
     public IEnumerable<IGrouping<string, KeyValuePair<PartitionId, long>>> StoredOffsets() =>
         from entry in topics.Partitions
         from committed in entry.Partition.Records.Committed
-        group KeyValuePair.Create(
-            new PartitionId(entry.Topic.Name, entry.Partition.Id),
-            committed.Value
-        ) by committed.Key;
+        group KeyValuePair.Create(entry.Partition.Key, committed.Value) by committed.Key;
 
     private static ConsumerGroupView ViewOfStored(IGrouping<string, KeyValuePair<PartitionId, long>> offsets) =>
         new(
@@ -130,9 +126,8 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
     private ConsumerGroupView ViewOf(SimulatedGroup group, DateTimeOffset now)
     {
         var partitions = group
-            .Topics.SelectMany(name =>
-                (topics.Find(name)?.Partitions ?? []).Select(partition => new PartitionId(name, partition.Id))
-            )
+            .Topics.SelectMany(name => topics.Find(name)?.Partitions ?? [])
+            .Select(partition => partition.Key)
             .ToList();
         var members = Enumerable
             .Range(0, group.Members)
@@ -162,7 +157,7 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
         var results = new Dictionary<PartitionId, Observed<T>>();
         foreach (var id in partitions)
         {
-            if (topics.Find(id.Topic)?.Partitions.ElementAtOrDefault(id.Number) is not { } partition)
+            if (topics.FindPartition(id) is not { } partition)
                 continue;
             results[id] =
                 partition.View.Leader is { } leader && IsResponsive(leader)
@@ -177,7 +172,7 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
     {
         if (!_traffic.ContainsKey(partition.Topic))
         {
-            var records = topics.Find(partition.Topic)!.Partitions[partition.Number].Records;
+            var records = topics.FindPartition(partition)!.Records;
             return new OffsetRange(records.StartOffset, records.EndOffset);
         }
 

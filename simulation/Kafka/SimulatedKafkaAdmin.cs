@@ -414,7 +414,7 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
     private NextRecord CountRecords(PartitionId partition, OffsetRange range)
     {
         var next = new NextRecord(range.Start, IsFound: true);
-        var records = cluster.Topics.Find(partition.Topic)?.Partitions.ElementAtOrDefault(partition.Number)?.Records;
+        var records = cluster.Topics.FindPartition(partition)?.Records;
         return records is { EndOffset: > 0 }
             ? next with
             {

@@ -6,19 +6,18 @@ namespace GitOpsKafka.Simulation.Kafka;
 /// <summary>
 /// Simulates the replicas, the ISR and the leader of one partition. Unclean leader election is disabled.
 /// </summary>
-internal sealed class SimulatedPartition
+internal sealed class SimulatedPartition(PartitionId key, ImmutableArray<int> replicas, BrokerSet brokers)
 {
-    private ImmutableArray<int> _replicas;
-    private ImmutableArray<int> _inSync;
+    private ImmutableArray<int> _replicas = replicas;
+    private ImmutableArray<int> _inSync = replicas;
     private ImmutableArray<int> _eligible = [];
-    private int? _leader;
+    private int? _leader = replicas[0];
     private SimulatedReassignment? _reassignment;
     private SimulatedReassignment? _reportedReassignment;
 
-    public SimulatedPartition(int id, ImmutableArray<int> replicas) =>
-        (Id, _replicas, _inSync, _leader) = (id, replicas, replicas, replicas[0]);
+    public PartitionId Key => key;
 
-    public int Id { get; }
+    public int Id => key.Number;
 
     /// <summary>Increases with each election.</summary>
     public int LeaderEpoch { get; private set; }
@@ -29,20 +28,18 @@ internal sealed class SimulatedPartition
 
     public PartitionView View => new(Id, _leader, _replicas, _inSync);
 
-    /// <summary>Returns the reassignment in progress, or null if there is none.</summary>
-    public ReassignmentView? ReassignmentOf(string topic) =>
-        _reassignment is null
-            ? null
-            : new ReassignmentView(new PartitionId(topic, Id), _replicas, _reassignment.Adding, _reassignment.Removing);
+    /// <summary>The reassignment in progress; null if there is none.</summary>
+    public ReassignmentView? Reassignment =>
+        _reassignment is null ? null : new(key, _replicas, _reassignment.Adding, _reassignment.Removing);
 
-    public int CountLiveInSync(Func<int, bool> isUp) => _inSync.Count(isUp);
+    public int CountLiveInSync() => _inSync.Count(brokers.IsUp);
 
     /// <summary>Removes a stopped broker from the ISR, and elects a new leader if needed.</summary>
     /// <param name="minInSync">
     /// The minimum ISR size. Replicas whose departure leaves the ISR below it are eligible to lead when the ISR is
     /// empty. Null if eligible leader replicas are disabled; the last replica then stays in the ISR while it is down.
     /// </param>
-    public void OnBrokerDown(int broker, int? minInSync, Func<int, bool> isUp)
+    public void OnBrokerDown(int broker, int? minInSync)
     {
         if (_inSync.Contains(broker) && (minInSync is not null || _inSync.Length > 1))
         {
@@ -56,7 +53,7 @@ internal sealed class SimulatedPartition
         }
 
         if (_leader == broker)
-            ElectLeader(isUp);
+            ElectLeader();
     }
 
     /// <summary>
@@ -69,11 +66,11 @@ internal sealed class SimulatedPartition
     /// Elects a leader for a leaderless partition immediately after a broker starts, if a replica is allowed to lead.
     /// </summary>
     /// <returns>True if the partition was leaderless and now has a leader.</returns>
-    public bool TryRegainLeader(Func<int, bool> isUp)
+    public bool TryRegainLeader()
     {
         if (_leader is not null)
             return false;
-        ElectLeader(isUp);
+        ElectLeader();
         return _leader is not null;
     }
 
@@ -91,14 +88,9 @@ internal sealed class SimulatedPartition
 
     /// <summary>Starts a reassignment, which replaces any reassignment in progress.</summary>
     /// <param name="completesAt">The time at which the added replicas will have copied all data.</param>
-    public void StartReassignment(
-        ImmutableArray<int> target,
-        DateTimeOffset now,
-        DateTimeOffset completesAt,
-        Func<int, bool> isUp
-    )
+    public void StartReassignment(ImmutableArray<int> target, DateTimeOffset now, DateTimeOffset completesAt)
     {
-        CancelReassignment(isUp);
+        CancelReassignment();
         _reassignment = new SimulatedReassignment(
             target,
             [.. target.Except(_replicas)],
@@ -108,7 +100,8 @@ internal sealed class SimulatedPartition
             completesAt
         );
         _replicas = [.. target, .. _reassignment.Removing];
-        CompleteReassignmentIfDue(now: _reassignment.Adding.IsEmpty ? completesAt : null, isUp);
+        if (_reassignment.Adding.IsEmpty)
+            CompleteReassignmentIfDue(completesAt);
     }
 
     /// <summary>Returns the fraction of the partition that a replica on this broker has, from 0 to 1.</summary>
@@ -123,14 +116,14 @@ internal sealed class SimulatedPartition
     /// </summary>
     /// <param name="minInSync">The configured <c>min.insync.replicas</c>.</param>
     /// <returns>True once for each reassignment that has this effect.</returns>
-    public bool StartsRejectingWrites(int minInSync, Func<int, bool> isUp)
+    public bool StartsRejectingWrites(int minInSync)
     {
         if (
             _reassignment is not { Adding.IsEmpty: false } reassignment
             || ReferenceEquals(_reportedReassignment, reassignment)
         )
             return false;
-        var inSync = CountLiveInSync(isUp);
+        var inSync = CountLiveInSync();
         if (
             inSync >= Math.Min(minInSync, _replicas.Length)
             || inSync < Math.Min(minInSync, _replicas.Length - reassignment.Adding.Length)
@@ -141,28 +134,26 @@ internal sealed class SimulatedPartition
     }
 
     /// <summary>Cancels the reassignment and restores the original replicas.</summary>
-    public void CancelReassignment(Func<int, bool> isUp)
+    public void CancelReassignment()
     {
         if (_reassignment is null)
             return;
         var (original, adding) = (_reassignment.Original, _reassignment.Adding);
         _reassignment = null;
-        SetReplicas(original, [.. _inSync.Except(adding)], isUp);
+        SetReplicas(original, [.. _inSync.Except(adding)]);
     }
 
     /// <summary>
     /// Completes the reassignment if it is due, all added replicas are up, and a target replica is in sync. Source:
     /// <c>PartitionReassignmentReplicas.maybeCompleteReassignment</c>.
     /// </summary>
-    /// <param name="now">The current time; null if the reassignment cannot complete yet.</param>
-    public void CompleteReassignmentIfDue(DateTimeOffset? now, Func<int, bool> isUp)
+    public void CompleteReassignmentIfDue(DateTimeOffset now)
     {
         if (
             _reassignment is null
-            || now is null
             || now < _reassignment.CompletesAt
             || _leader is null
-            || !_reassignment.Adding.All(isUp)
+            || !_reassignment.Adding.All(brokers.IsUp)
         )
             return;
         var target = _reassignment.Target;
@@ -170,13 +161,13 @@ internal sealed class SimulatedPartition
         if (inSync.IsEmpty)
             return;
         _reassignment = null;
-        SetReplicas(target, inSync, isUp);
+        SetReplicas(target, inSync);
     }
 
     /// <summary>Elects the preferred leader. Returns false if it is down or not in sync.</summary>
-    public bool TryElectPreferredLeader(Func<int, bool> isUp)
+    public bool TryElectPreferredLeader()
     {
-        if (!_inSync.Contains(_replicas[0]) || !isUp(_replicas[0]))
+        if (!_inSync.Contains(_replicas[0]) || !brokers.IsUp(_replicas[0]))
             return false;
         if (_leader != _replicas[0])
             LeaderEpoch++;
@@ -191,19 +182,19 @@ internal sealed class SimulatedPartition
         LeaderEpoch++;
     }
 
-    private void SetReplicas(ImmutableArray<int> replicas, ImmutableArray<int> inSync, Func<int, bool> isUp)
+    private void SetReplicas(ImmutableArray<int> assigned, ImmutableArray<int> inSync)
     {
-        (_replicas, _inSync) = (replicas, inSync);
+        (_replicas, _inSync) = (assigned, inSync);
         if (_leader is not { } leader || !_inSync.Contains(leader))
-            ElectLeader(isUp);
+            ElectLeader();
     }
 
-    private void ElectLeader(Func<int, bool> isUp)
+    private void ElectLeader()
     {
         LeaderEpoch++;
         var candidates = _inSync.IsEmpty ? _eligible : _inSync;
         _leader = _replicas
-            .Where(replica => candidates.Contains(replica) && isUp(replica))
+            .Where(replica => candidates.Contains(replica) && brokers.IsUp(replica))
             .Select(replica => (int?)replica)
             .FirstOrDefault();
         if (_inSync.IsEmpty && _leader is { } elected)

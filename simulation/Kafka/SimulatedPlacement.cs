@@ -29,17 +29,13 @@ internal sealed class SimulatedPlacement(
     public ImmutableArray<PartitionPlacement> Partitions =>
         [
             .. topics.Partitions.Select(entry => new PartitionPlacement(
-                new PartitionId(entry.Topic.Name, entry.Partition.Id),
+                entry.Partition.Key,
                 entry.Partition.View.Replicas
             )),
         ];
 
     public ImmutableArray<ReassignmentView> Moving =>
-        [
-            .. topics
-                .Partitions.Select(entry => entry.Partition.ReassignmentOf(entry.Topic.Name))
-                .OfType<ReassignmentView>(),
-        ];
+        [.. topics.Partitions.Select(entry => entry.Partition.Reassignment).OfType<ReassignmentView>()];
 
     public ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirContents>>> LogDirs =>
         brokers.Live.ToImmutableSortedDictionary(
@@ -57,54 +53,17 @@ internal sealed class SimulatedPlacement(
         );
 
     public ImmutableArray<PartitionError> Reassign(IEnumerable<PartitionPlacement> placements) =>
-        ForEachPartition(
-            placements,
-            placement => placement.Partition,
-            (placement, topic, partition) =>
-            {
-                if (placement.Replicas.FirstOrDefault(id => !brokers.IsUp(id), -1) is var absent and >= 0)
-                    return new PartitionError(
-                        placement.Partition,
-                        InvalidReplicaAssignment,
-                        $"The manual partition assignment includes broker {absent}, but no such broker is registered."
-                    );
-                var now = clock.GetUtcNow();
-                partition.StartReassignment(
-                    placement.Replicas,
-                    now,
-                    transfer.ScheduleTransfer(
-                        topic,
-                        partition.Id,
-                        placement.Replicas.Except(partition.View.Replicas),
-                        now
-                    ) + brokers.CatchUpTime,
-                    brokers.IsUp
-                );
-                return null;
-            }
-        );
+        [.. placements.Select(StartReassignment).OfType<PartitionError>()];
 
     public ImmutableArray<PartitionError> Cancel(IEnumerable<PartitionId> partitions) =>
-        ForEachPartition(
-            partitions,
-            id => id,
-            (_, _, partition) =>
-            {
-                partition.CancelReassignment(brokers.IsUp);
-                return null;
-            }
-        );
+        [.. partitions.Select(CancelReassignment).OfType<PartitionError>()];
 
     /// <param name="partitions">Null for all partitions.</param>
-    public ImmutableArray<PartitionError> ElectPreferredLeaders(IEnumerable<PartitionId>? partitions) =>
-        ForEachPartition(
-            partitions ?? [.. topics.Partitions.Select(entry => new PartitionId(entry.Topic.Name, entry.Partition.Id))],
-            id => id,
-            (id, _, partition) =>
-                partition.TryElectPreferredLeader(brokers.IsUp)
-                    ? null
-                    : new PartitionError(id, PreferredLeaderNotAvailable, "The preferred leader was not available")
-        );
+    public ImmutableArray<PartitionError> ElectPreferredLeaders(IEnumerable<PartitionId>? partitions)
+    {
+        partitions ??= topics.Partitions.Select(entry => entry.Partition.Key);
+        return [.. partitions.Select(ElectPreferredLeader).OfType<PartitionError>()];
+    }
 
     public ImmutableArray<PartitionError> MoveToLogDirs(int broker, IReadOnlyDictionary<PartitionId, string> paths)
     {
@@ -133,38 +92,54 @@ internal sealed class SimulatedPlacement(
         );
     }
 
-    private LogDirContents Describe(MountedVolume volume, ImmutableArray<ReplicaSize> replicas) =>
-        new(MeasureDisk(volume.PvcUid, volume.Path, replicas.Sum(replica => replica.Bytes)), replicas);
+    private PartitionError? StartReassignment(PartitionPlacement placement)
+    {
+        var id = placement.Partition;
+        if (topics.FindPartition(id) is not { } partition)
+            return NotFound(id);
+        if (placement.Replicas.FirstOrDefault(broker => !brokers.IsUp(broker), -1) is var absent and >= 0)
+            return new PartitionError(
+                id,
+                InvalidReplicaAssignment,
+                $"The manual partition assignment includes broker {absent}, but no such broker is registered."
+            );
 
-    private ImmutableArray<PartitionError> ForEachPartition<T>(
-        IEnumerable<T> requests,
-        Func<T, PartitionId> idOf,
-        Func<T, SimulatedTopic, SimulatedPartition, PartitionError?> apply
-    ) =>
-        [
-            .. requests
-                .Select(request =>
-                    topics.Find(idOf(request).Topic) is { } topic
-                    && topic.Partitions.FirstOrDefault(partition => partition.Id == idOf(request).Number)
-                        is { } partition
-                        ? apply(request, topic, partition)
-                        : new PartitionError(
-                            idOf(request),
-                            UnknownTopicOrPartition,
-                            "This server does not host this topic-partition."
-                        )
-                )
-                .OfType<PartitionError>(),
-        ];
+        var now = clock.GetUtcNow();
+        var added = placement.Replicas.Except(partition.View.Replicas);
+        var copiedAt = transfer.ScheduleTransfer(topics.Find(id.Topic)!, id.Number, added, now);
+        partition.StartReassignment(placement.Replicas, now, copiedAt + brokers.CatchUpTime);
+        return null;
+    }
+
+    private PartitionError? CancelReassignment(PartitionId id)
+    {
+        if (topics.FindPartition(id) is not { } partition)
+            return NotFound(id);
+        partition.CancelReassignment();
+        return null;
+    }
+
+    private PartitionError? ElectPreferredLeader(PartitionId id)
+    {
+        if (topics.FindPartition(id) is not { } partition)
+            return NotFound(id);
+        return partition.TryElectPreferredLeader()
+            ? null
+            : new PartitionError(id, PreferredLeaderNotAvailable, "The preferred leader was not available");
+    }
+
+    private static PartitionError NotFound(PartitionId id) =>
+        new(id, UnknownTopicOrPartition, "This server does not host this topic-partition.");
 
     private ImmutableArray<LogDirContents> ContentsOf(KafkaNode broker)
     {
         var directories = UpdatedLogDirs(broker.Id);
         return
         [
-            .. directories.Volumes.Select(volume =>
-                Describe(volume, directories.ReplicasIn(volume.Path, clock.GetUtcNow()))
-            ),
+            .. from volume in directories.Volumes
+            let replicas = directories.ReplicasIn(volume.Path, clock.GetUtcNow())
+            let disk = MeasureDisk(volume.PvcUid, volume.Path, replicas.Sum(replica => replica.Bytes))
+            select new LogDirContents(disk, replicas),
         ];
     }
 
@@ -176,7 +151,7 @@ internal sealed class SimulatedPlacement(
             where entry.Partition.View.Replicas.Contains(broker)
             let bytes = transfer.SizeOf(entry.Topic.Name, entry.Partition.Id)
                 * entry.Partition.CopiedFraction(broker, now)
-            select KeyValuePair.Create(new PartitionId(entry.Topic.Name, entry.Partition.Id), (long)bytes);
+            select KeyValuePair.Create(entry.Partition.Key, (long)bytes);
         _logDirs[broker].Update(sizes.ToDictionary(), now);
         return _logDirs[broker];
     }

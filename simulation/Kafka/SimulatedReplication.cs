@@ -26,7 +26,7 @@ internal sealed class SimulatedReplication(
         trace?.Add($"kafka {cluster}: broker {broker.Id} is up");
         var hasRegainedLeader = false;
         foreach (var (_, partition) in topics.Partitions)
-            hasRegainedLeader |= partition.TryRegainLeader(brokers.IsUp);
+            hasRegainedLeader |= partition.TryRegainLeader();
         if (hasRegainedLeader)
             brokers.RestartCatchUp(now);
         return true;
@@ -39,21 +39,17 @@ internal sealed class SimulatedReplication(
             return;
         trace?.Add($"kafka {cluster}: broker {broker} is down");
         var before = topics.Partitions.ToDictionary(
-            entry => (entry.Topic.Name, entry.Partition.Id),
-            entry => entry.Partition.CountLiveInSync(brokers.IsUp)
+            entry => entry.Partition,
+            entry => entry.Partition.CountLiveInSync()
         );
         brokers.Remove(broker);
         foreach (var (topic, partition) in topics.Partitions)
         {
             var minInSync = topic.MinimumInSync(topics.DefaultMinimumInSync);
-            partition.OnBrokerDown(
-                broker,
-                features.HasEligibleLeaders ? Math.Min(minInSync, topic.ReplicationFactor) : null,
-                brokers.IsUp
-            );
-            var after = partition.CountLiveInSync(brokers.IsUp);
-            if (before[(topic.Name, partition.Id)] >= minInSync && after < minInSync)
-                RecordUnavailableWrite(new UnavailableWrite(now, topic.Name, partition.Id, after, minInSync));
+            var eligibleBelow = features.HasEligibleLeaders ? Math.Min(minInSync, topic.ReplicationFactor) : (int?)null;
+            partition.OnBrokerDown(broker, eligibleBelow);
+            if (before[partition] >= minInSync && partition.CountLiveInSync() < minInSync)
+                RecordUnavailableWrite(partition, minInSync, now);
         }
     }
 
@@ -73,27 +69,17 @@ internal sealed class SimulatedReplication(
 
         foreach (var (topic, partition) in topics.Partitions)
         {
-            partition.CompleteReassignmentIfDue(now, brokers.IsUp);
+            partition.CompleteReassignmentIfDue(now);
             var minInSync = topic.MinimumInSync(topics.DefaultMinimumInSync);
-            if (partition.StartsRejectingWrites(minInSync, brokers.IsUp))
-                RecordUnavailableWrite(
-                    new UnavailableWrite(
-                        now,
-                        topic.Name,
-                        partition.Id,
-                        partition.CountLiveInSync(brokers.IsUp),
-                        minInSync
-                    )
-                );
+            if (partition.StartsRejectingWrites(minInSync))
+                RecordUnavailableWrite(partition, minInSync, now);
         }
     }
 
-    private void RecordUnavailableWrite(UnavailableWrite incident)
+    private void RecordUnavailableWrite(SimulatedPartition partition, int minimum, DateTimeOffset now)
     {
-        UnavailableWrites.Add(incident);
-        trace?.Add(
-            $"kafka {cluster}: {incident.Topic}-{incident.Partition} has ISR size {incident.InSync}, below "
-                + $"the minimum of {incident.Minimum}"
-        );
+        var (topic, inSync) = (partition.Key.Topic, partition.CountLiveInSync());
+        UnavailableWrites.Add(new UnavailableWrite(now, topic, partition.Id, inSync, minimum));
+        trace?.Add($"kafka {cluster}: {topic}-{partition.Id} has ISR size {inSync}, below the minimum of {minimum}");
     }
 }

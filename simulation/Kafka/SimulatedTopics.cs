@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 
@@ -40,6 +41,9 @@ internal sealed class SimulatedTopics(BrokerSet brokers)
 
     public SimulatedTopic? Find(string name) => _topics.GetValueOrDefault(name);
 
+    public SimulatedPartition? FindPartition(PartitionId id) =>
+        Find(id.Topic)?.Partitions.ElementAtOrDefault(id.Number);
+
     /// <returns>The size that the topic would have, with the cluster's defaults.</returns>
     public (int Partitions, int ReplicationFactor) CheckCreation(
         string name,
@@ -77,7 +81,7 @@ internal sealed class SimulatedTopics(BrokerSet brokers)
         (partitions, replicationFactor) = CheckCreation(name, partitions, replicationFactor, config);
         return _topics[name] = new SimulatedTopic(
             name,
-            AssignReplicas(0, partitions, replicationFactor),
+            AssignReplicas(name, 0, partitions, replicationFactor),
             config.ToImmutableSortedDictionary(StringComparer.Ordinal)
         )
         {
@@ -123,7 +127,7 @@ internal sealed class SimulatedTopics(BrokerSet brokers)
                 $"The topic {name} currently has {current} partition(s); {count} would not be an increase."
             );
         TopicRules.CheckReplicationFactor(topic.ReplicationFactor, brokers.Live.Length);
-        topic.Partitions = topic.Partitions.AddRange(AssignReplicas(current, count - current, topic.ReplicationFactor));
+        topic.Partitions = [.. topic.Partitions, .. AssignReplicas(name, current, count, topic.ReplicationFactor)];
         return topic;
     }
 
@@ -136,22 +140,15 @@ internal sealed class SimulatedTopics(BrokerSet brokers)
         Find(name) ?? throw TopicRules.Rejection($"This server does not host this topic-partition: {name}");
 
     /// <summary>Assigns replicas round robin over the live brokers. Each call starts one broker further.</summary>
-    private ImmutableArray<SimulatedPartition> AssignReplicas(int firstPartition, int count, int replicationFactor)
+    private ImmutableArray<SimulatedPartition> AssignReplicas(string topic, int first, int end, int replicationFactor)
     {
         var live = brokers.Live;
         var start = _nextStartIndex++;
         return
         [
-            .. Enumerable
-                .Range(firstPartition, count)
-                .Select(id => new SimulatedPartition(
-                    id,
-                    [
-                        .. Enumerable
-                            .Range(0, replicationFactor)
-                            .Select(replica => live[(start + id + replica) % live.Length].Id),
-                    ]
-                )),
+            .. from id in Enumerable.Range(first, end - first)
+            let replicas = Enumerable.Range(start + id, replicationFactor).Select(index => live[index % live.Length].Id)
+            select new SimulatedPartition(new PartitionId(topic, id), [.. replicas], brokers),
         ];
     }
 }

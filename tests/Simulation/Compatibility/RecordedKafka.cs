@@ -41,7 +41,12 @@ internal sealed record RecordedKafka(
         foreach (var node in Nodes)
             kafka.OnNodeChanged(node, isReady: true);
         foreach (var topic in Topics)
-            kafka.Topics.Create(topic.Name, 1, 1, topic.Config).Partitions = [.. topic.Partitions.Select(Create)];
+            kafka.Topics.Create(topic.Name, 1, 1, topic.Config).Partitions =
+            [
+                .. topic.Partitions.Select(
+                    (recorded, number) => Create(recorded, new(topic.Name, number), kafka.Brokers)
+                ),
+            ];
         foreach (var change in Changes)
         {
             await cluster.Platform.WaitAsync(change.At - cluster.Platform.Elapsed);
@@ -59,7 +64,7 @@ internal sealed record RecordedKafka(
             topic.Config,
             [
                 .. from partition in topic.Partitions
-                let move = partition.ReassignmentOf(topic.Name)
+                let move = partition.Reassignment
                 select new Partition(
                     partition.View.Replicas.RemoveRange(move?.Adding ?? []),
                     move?.TargetReplicas,
@@ -69,9 +74,9 @@ internal sealed record RecordedKafka(
             ]
         );
 
-    private static SimulatedPartition Create(Partition recorded, int number)
+    private static SimulatedPartition Create(Partition recorded, PartitionId key, BrokerSet brokers)
     {
-        var partition = new SimulatedPartition(number, recorded.Replicas);
+        var partition = new SimulatedPartition(key, recorded.Replicas, brokers);
         partition.Records.Append(recorded.Records);
         foreach (var (group, offset) in recorded.Offsets)
             partition.Records.Committed[group] = offset;

@@ -141,7 +141,7 @@ internal static class ServerObjects
             {
                 id = topic.Id,
                 partitions = topic.Partitions.Length,
-                replicationFactor = topic.Partitions.Min(partition => ReplicationFactorOf(topic, partition)),
+                replicationFactor = topic.Partitions.Min(partition => ReplicationFactorOf(partition)),
                 config = topic.Config,
                 replicas = topic.Partitions.Select(partition => partition.View.Replicas),
                 isr = topic.Partitions.Select(partition => partition.View.InSyncReplicas),
@@ -152,8 +152,8 @@ internal static class ServerObjects
         );
 
     /// <summary>Like <c>kafka-topics.sh</c>, this does not count the replicas that a reassignment is adding.</summary>
-    private static int ReplicationFactorOf(SimulatedTopic topic, SimulatedPartition partition) =>
-        partition.View.Replicas.Length - (partition.ReassignmentOf(topic.Name)?.Adding.Length ?? 0);
+    private static int ReplicationFactorOf(SimulatedPartition partition) =>
+        partition.View.Replicas.Length - (partition.Reassignment?.Adding.Length ?? 0);
 
     private static JsonElement Describe(UserView user) =>
         ToJson(
