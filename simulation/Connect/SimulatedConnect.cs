@@ -208,19 +208,8 @@ public sealed class SimulatedConnect : IConnectApi
     private Task<T> RespondAsync<T>(Func<T> call)
     {
         if (!IsUp)
-            return Task.FromException<T>(
-                new ServerApiException(isRejection: false, $"the workers of {_key} did not respond: no pod is ready")
-            );
+            return Task.FromException<T>(TransientFailure($"the workers of {_key} did not respond: no pod is ready"));
         lock (_lock)
-        {
-            try
-            {
-                return Task.FromResult(call());
-            }
-            catch (ServerApiException failure)
-            {
-                return Task.FromException<T>(failure);
-            }
-        }
+            return SimulatedCalls.Execute(call, CancellationToken.None);
     }
 }

@@ -198,26 +198,20 @@ public sealed class SimulatedKafkaCluster
     /// <param name="isWrite">Whether the request needs an active controller.</param>
     internal Task<T> RespondAsync<T>(bool isWrite, Func<T> call, CancellationToken cancellationToken)
     {
-        if (cancellationToken.IsCancellationRequested)
-            return Task.FromCanceled<T>(cancellationToken);
         lock (Gate)
+            return SimulatedCalls.Execute(Respond, cancellationToken);
+
+        T Respond()
         {
-            try
-            {
-                Replication.AdvanceTo(Now);
-                if (Brokers.Live.All(broker => Brokers.Unresponsive.Contains(broker.Id)))
-                    throw new ServerApiException(isRejection: false, $"no broker of {Key} is reachable");
-                if (isWrite && Quorum.IsLost)
-                    throw new ServerApiException(
-                        isRejection: false,
-                        $"{Key} has no active controller: the request timed out"
-                    );
-                return Task.FromResult(call());
-            }
-            catch (ServerApiException failure)
-            {
-                return Task.FromException<T>(failure);
-            }
+            Replication.AdvanceTo(Now);
+            if (Brokers.Live.All(broker => Brokers.Unresponsive.Contains(broker.Id)))
+                throw new ServerApiException(isRejection: false, $"no broker of {Key} is reachable");
+            if (isWrite && Quorum.IsLost)
+                throw new ServerApiException(
+                    isRejection: false,
+                    $"{Key} has no active controller: the request timed out"
+                );
+            return call();
         }
     }
 

@@ -277,21 +277,13 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
 
     internal Task<T> RespondAsync<T>(Func<T> call, CancellationToken cancellationToken)
     {
-        if (cancellationToken.IsCancellationRequested)
-            return Task.FromCanceled<T>(cancellationToken);
         lock (_lock)
-        {
-            try
-            {
-                return IsUnreachable || (_readyPods.Count == 0 && !ServerPolicy.IsExternal(key))
-                    ? throw CreateFailure(isRejection: false, $"no pod of {key} is reachable")
-                    : Task.FromResult(call());
-            }
-            catch (ServerApiException failure)
-            {
-                return Task.FromException<T>(failure);
-            }
-        }
+            return SimulatedCalls.Execute(Respond, cancellationToken);
+
+        T Respond() =>
+            IsUnreachable || (_readyPods.Count == 0 && !ServerPolicy.IsExternal(key))
+                ? throw CreateFailure(isRejection: false, $"no pod of {key} is reachable")
+                : call();
     }
 
     private static ServerApiException CreateFailure(bool isRejection, string message) =>

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes.Apply;
 using GitOpsKafka.Simulation.Kubernetes.Kinds;
+using static GitOpsKafka.Simulation.SimulatedCalls;
 
 namespace GitOpsKafka.Simulation.Kubernetes;
 
@@ -192,21 +193,4 @@ public sealed class SimulatedKubernetes : IKubernetesApi
                 ),
             cancellationToken
         );
-
-    /// <summary>
-    /// Runs a call as a real client would: a canceled call has no effect, and an API error returns a faulted task.
-    /// </summary>
-    internal static Task<T> Execute<T>(Func<T> call, CancellationToken cancellationToken)
-    {
-        if (cancellationToken.IsCancellationRequested)
-            return Task.FromCanceled<T>(cancellationToken);
-        try
-        {
-            return Task.FromResult(call());
-        }
-        catch (KubernetesApiException rejection)
-        {
-            return Task.FromException<T>(rejection);
-        }
-    }
 }

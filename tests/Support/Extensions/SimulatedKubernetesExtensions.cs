@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Simulation;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Kubernetes.Kinds;
 
@@ -18,7 +19,7 @@ internal static class SimulatedKubernetesExtensions
 
         /// <summary>Removes all conditions, as <c>kubectl patch --subresource=status</c> can.</summary>
         public Task<KubeObject> ClearConditionsAsync(ObjectKey key, CancellationToken cancellationToken) =>
-            SimulatedKubernetes.Execute(
+            SimulatedCalls.Execute(
                 () =>
                     api.Verbs.Update(key, new WriteRequest("kubectl", "status", SimulatedUser.Person), json =>
                         JsonMergePatch.Apply(
@@ -41,7 +42,7 @@ internal static class SimulatedKubernetesExtensions
             string manager,
             CancellationToken cancellationToken
         ) =>
-            SimulatedKubernetes.Execute(
+            SimulatedCalls.Execute(
                 () =>
                 {
                     var traits = KindTraits.Of(key.Type);
