@@ -10,11 +10,11 @@ namespace GitOpsKafka.Simulation.Kubernetes;
 /// Observers are called in version order while the lock is held, so they may record a change but must not call back
 /// into the store. Thread-safe.
 /// </summary>
-/// <param name="historyLimit">
-/// The number of changes to keep for each type. A watch from an older version is expired.
-/// </param>
-internal sealed class ObjectStore(int historyLimit)
+internal sealed class ObjectStore
 {
+    /// <summary>The number of changes to keep for each type. A watch from an older version is expired.</summary>
+    private const int HistoryLimit = 1000;
+
     private readonly Lock _lock = new();
     private readonly Dictionary<ResourceType, TypeStore> _types = [];
     private readonly HashSet<string> _uids = new(StringComparer.Ordinal);
@@ -151,7 +151,7 @@ internal sealed class ObjectStore(int historyLimit)
     {
         var store = StoreOf(change.Object.Key.Type);
         store.History.Add(change);
-        if (store.History.Count > historyLimit)
+        if (store.History.Count > HistoryLimit)
             store.Trim(1, store.History[0].Version);
         _ = change.Type == WatchEventType.Deleted ? _uids.Remove(change.Object.Uid) : _uids.Add(change.Object.Uid);
         _mayHaveGarbage |=

@@ -24,7 +24,6 @@ public sealed class SimulatedKubernetes : IKubernetesApi
     {
         options ??= new SimulatedKubernetesOptions();
         _values = new ServerValues(random);
-        Store = new ObjectStore(options.HistoryLimit);
         Writer = new ObjectWriter(Store, _values, clock);
         Verbs = new WriteVerbs(
             Writer,
@@ -35,7 +34,7 @@ public sealed class SimulatedKubernetes : IKubernetesApi
         _watches = new ObjectWatches(Store, clock, options.BookmarkInterval);
     }
 
-    internal ObjectStore Store { get; }
+    internal ObjectStore Store { get; } = new();
 
     internal ObjectWriter Writer { get; }
 

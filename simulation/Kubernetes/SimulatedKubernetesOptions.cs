@@ -3,10 +3,6 @@ namespace GitOpsKafka.Simulation.Kubernetes;
 /// <summary>Configures the simulated API server. Immutable.</summary>
 public sealed record SimulatedKubernetesOptions
 {
-    /// <summary>The number of changes to keep for watches of each type, at least 1.</summary>
-    /// <value>Defaults to 1000.</value>
-    public int HistoryLimit { get; init; } = 1000;
-
     /// <summary>How often an idle watch sends a bookmark.</summary>
     /// <value>Defaults to null, which sends none, so that an idle simulation sets no timers.</value>
     public TimeSpan? BookmarkInterval { get; init; }

@@ -72,22 +72,18 @@ internal sealed class WebhookAdmission(Func<ReadOnlyMemory<byte>, byte[]> webhoo
     )
     {
         var isScale = request.Subresource == "scale";
-        var kind = isScale
-            ? GroupVersionKind("autoscaling", "v1", "Scale")
-            : GroupVersionKind(key.Type.Group, key.Type.Version, key.Type.Kind);
-        var resource = new JsonObject
-        {
-            ["group"] = key.Type.Group,
-            ["version"] = key.Type.Version,
-            ["resource"] = key.Type.Plural,
-        };
         var json = new JsonObject
         {
             ["uid"] = uid,
-            ["kind"] = kind,
-            ["resource"] = resource,
-            ["requestKind"] = kind.DeepClone(),
-            ["requestResource"] = resource.DeepClone(),
+            ["kind"] = isScale
+                ? GroupVersionKind("autoscaling", "v1", "Scale")
+                : GroupVersionKind(key.Type.Group, key.Type.Version, key.Type.Kind),
+            ["resource"] = new JsonObject
+            {
+                ["group"] = key.Type.Group,
+                ["version"] = key.Type.Version,
+                ["resource"] = key.Type.Plural,
+            },
             ["name"] = key.Name,
             ["namespace"] = key.Namespace,
             ["operation"] =
@@ -112,7 +108,7 @@ internal sealed class WebhookAdmission(Func<ReadOnlyMemory<byte>, byte[]> webhoo
         if (request.PropagationPolicy is { } policy)
             json["options"]!["propagationPolicy"] = policy;
         if (isScale)
-            (json["subResource"], json["requestSubResource"]) = ("scale", "scale");
+            json["subResource"] = "scale";
         return json;
     }
 

@@ -20,7 +20,7 @@ public sealed class SimulatedNodes
         (_api, _clock) = (api, clock);
         Kubelet = new Kubelet(api, clock, timing ?? NodeTiming.Default, random);
         StatefulSets = new StatefulSetController(api);
-        _volumes = new VolumeController(api, Kubelet, clock, timing ?? NodeTiming.Default);
+        _volumes = new VolumeController(api, Kubelet, clock);
         _volumes.CreateDefaultStorageClass();
     }
 

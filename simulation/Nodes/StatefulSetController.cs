@@ -8,7 +8,8 @@ using GitOpsKafka.Simulation.Kubernetes.Kinds;
 namespace GitOpsKafka.Simulation.Nodes;
 
 /// <summary>
-/// Creates and deletes the pods of StatefulSets as the Kubernetes controller does. Source:
+/// Creates and deletes the pods of StatefulSets as the Kubernetes controller does with the policy <c>Parallel</c> and
+/// without a partition, which is how GitOpsKafka renders them. Source:
 /// https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/statefulset/stateful_set_control.go.
 /// </summary>
 internal sealed class StatefulSetController(SimulatedKubernetes api)
@@ -68,28 +69,21 @@ internal sealed class StatefulSetController(SimulatedKubernetes api)
     /// <returns>False if a pod lacks a volume, which no update can add.</returns>
     private bool TryScale(KubeObject statefulSet, string revision)
     {
-        var isOrdered = statefulSet.At("spec", "podManagementPolicy")?.GetString() == "OrderedReady";
         var replicas = Replicas(statefulSet);
         var pods = PodsOf(statefulSet);
         for (var ordinal = 0; ordinal < replicas; ordinal++)
         {
             if (!pods.TryGetValue(ordinal, out var pod))
-                CreatePod(statefulSet, ordinal, RevisionFor(statefulSet, ordinal, revision));
+                CreatePod(statefulSet, ordinal, revision);
             else if (!Pods.HasAllVolumes(pod, statefulSet))
             {
                 CreatePvcs(statefulSet, ordinal);
                 return false;
             }
-            if (isOrdered && (pod is null || !Pods.IsReady(pod)))
-                return true;
         }
 
         foreach (var (_, pod) in pods.Where(pod => pod.Key >= replicas).OrderByDescending(pod => pod.Key))
-        {
             DeletePod(pod);
-            if (isOrdered)
-                return true;
-        }
         return true;
     }
 
@@ -103,27 +97,14 @@ internal sealed class StatefulSetController(SimulatedKubernetes api)
             return;
         if (WaitsForUnreadyPods && !PodsOf(statefulSet).Values.All(Pods.IsReady))
             return;
-        var partition = statefulSet.At("spec", "updateStrategy", "rollingUpdate", "partition")?.GetInt32() ?? 0;
         var replicas = Replicas(statefulSet);
-        foreach (
-            var (_, pod) in PodsOf(statefulSet)
-                .Where(pod => pod.Key >= partition && pod.Key < replicas)
-                .OrderByDescending(pod => pod.Key)
-        )
+        foreach (var (_, pod) in PodsOf(statefulSet).Where(pod => pod.Key < replicas).OrderByDescending(pod => pod.Key))
         {
             if (pod.Label(Pods.RevisionLabel) != revision)
                 DeletePod(pod);
             if (pod.Label(Pods.RevisionLabel) != revision || !Pods.IsReady(pod))
                 return;
         }
-    }
-
-    private static string RevisionFor(KubeObject statefulSet, int ordinal, string revision)
-    {
-        var isHeldBack =
-            statefulSet.At("spec", "updateStrategy", "type")?.GetString() == "RollingUpdate"
-            && ordinal < (statefulSet.At("spec", "updateStrategy", "rollingUpdate", "partition")?.GetInt32() ?? 0);
-        return isHeldBack && statefulSet.Status.CurrentRevision is { } current ? current : revision;
     }
 
     private void CreatePod(KubeObject statefulSet, int ordinal, string revision)

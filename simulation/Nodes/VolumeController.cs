@@ -9,10 +9,12 @@ namespace GitOpsKafka.Simulation.Nodes;
 /// Binds PVCs immediately and expands their volumes after a delay, like a storage driver with online expansion. Not
 /// thread-safe.
 /// </summary>
-internal sealed class VolumeController(SimulatedKubernetes api, Kubelet kubelet, TimeProvider clock, NodeTiming timing)
+internal sealed class VolumeController(SimulatedKubernetes api, Kubelet kubelet, TimeProvider clock)
 {
     /// <summary>The default StorageClass of every simulated cluster. It allows volume expansion.</summary>
     public const string StandardClass = "standard";
+
+    private static readonly TimeSpan ExpansionTime = TimeSpan.FromSeconds(5);
 
     private readonly Dictionary<string, DateTimeOffset> _expansionDueAt = new(StringComparer.Ordinal);
 
@@ -65,7 +67,7 @@ internal sealed class VolumeController(SimulatedKubernetes api, Kubelet kubelet,
 
     private void StartExpansion(KubeObject pvc)
     {
-        _expansionDueAt[pvc.Uid] = clock.GetUtcNow() + timing.VolumeExpansion;
+        _expansionDueAt[pvc.Uid] = clock.GetUtcNow() + ExpansionTime;
         Bind(pvc, isResizing: true);
     }
 

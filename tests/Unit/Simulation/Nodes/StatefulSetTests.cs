@@ -28,18 +28,6 @@ public sealed class StatefulSetTests
         });
 
     [Fact]
-    public void OrderedReady_pods_start_sequentially() =>
-        _platform.Run(async () =>
-        {
-            await _platform.ApplyAsync(Brokers(policy: "OrderedReady"));
-            await _platform.WaitAsync(15);
-            Assert.Equal(["0:4.2.1:ready", "1:4.2.1:starting"], await _platform.DescribePodsAsync());
-
-            await _platform.WaitAsync(20);
-            Assert.Equal(3, (await _platform.DescribePodsAsync()).Length);
-        });
-
-    [Fact]
     public void OnDelete_strategy_updates_only_deleted_pods() =>
         _platform.Run(async () =>
         {
