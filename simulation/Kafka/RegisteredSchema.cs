@@ -5,15 +5,9 @@ namespace GitOpsKafka.Simulation.Kafka;
 
 /// <summary>One version of a subject. Guarded by the registry's lock.</summary>
 /// <param name="Text">The identity of the schema: its type, definition and references.</param>
-/// <param name="RootType">The top-level type of the schema.</param>
-internal sealed record RegisteredSchema(
-    int Version,
-    string Text,
-    string RootType,
-    IReadOnlyList<SchemaReference> References
-)
+internal sealed record RegisteredSchema(int Version, string Text, SchemaSpec Spec)
 {
-    public required SchemaSpec Spec { get; init; }
+    public IReadOnlyList<SchemaReference> References => Spec.References;
 
     /// <summary>Whether the version is soft-deleted. Its id still resolves to it.</summary>
     public bool IsDeleted { get; set; }
@@ -23,9 +17,9 @@ internal sealed record RegisteredSchema(
     {
         if (level == SchemaCompatibility.None)
             return null;
-        var rootType = SimulatedRegistry.RootTypeOf(next);
-        return rootType == RootType
+        var (rootType, earlierType) = (SimulatedRegistry.RootTypeOf(next), SimulatedRegistry.RootTypeOf(Spec));
+        return rootType == earlierType
             ? CompatibilityEvidence.FindAvroProblem(Spec, next, level)
-            : $"type {rootType} was {RootType}";
+            : $"type {rootType} was {earlierType}";
     }
 }

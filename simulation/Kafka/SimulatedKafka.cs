@@ -1,4 +1,3 @@
-using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
@@ -166,18 +165,10 @@ public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
 
     /// <summary>Returns an environment variable of the pod's containers, or null if it is not set.</summary>
     internal static string? EnvironmentVariable(KubeObject pod, string name) =>
-        pod.At("spec", "containers") is not { } containers
-            ? null
-            : containers
-                .EnumerateArray()
-                .SelectMany(container =>
-                    container.TryGetProperty("env", out var variables)
-                        ? variables.EnumerateArray()
-                        : Enumerable.Empty<JsonElement>()
-                )
-                .Where(variable =>
-                    variable.GetProperty("name").ValueEquals(name) && variable.TryGetProperty("value", out _)
-                )
-                .Select(variable => variable.GetProperty("value").GetString())
-                .FirstOrDefault();
+        pod.At("spec", "containers")
+            .Items()
+            .SelectMany(container => container.At("env").Items())
+            .Where(variable => variable.Text("name") == name)
+            .Select(variable => variable.Text("value"))
+            .FirstOrDefault(value => value is not null);
 }

@@ -134,7 +134,7 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
                     throw ISchemaRegistry.MissingReference(schema, missing);
                 if (ActiveVersions(subject).Any(version => version.Text == text))
                     return false;
-                var rootType = RootTypeOf(schema.Spec);
+                _ = RootTypeOf(schema.Spec); // rejects a schema that is not JSON
                 var level = _subjectLevels.GetValueOrDefault(subject, _globalLevel);
                 if (ActiveVersions(subject).LastOrDefault()?.FindIncompatibility(schema.Spec, level) is { } problem)
                     throw CreateFailure(
@@ -145,12 +145,7 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
                     _ids.Add(text);
                 if (!_subjects.TryGetValue(subject, out var versions))
                     _subjects[subject] = versions = [];
-                versions.Add(
-                    new RegisteredSchema(versions.Count + 1, text, rootType, schema.Spec.References)
-                    {
-                        Spec = schema.Spec,
-                    }
-                );
+                versions.Add(new RegisteredSchema(versions.Count + 1, text, schema.Spec));
                 return true;
             },
             cancellationToken

@@ -64,12 +64,7 @@ internal sealed class GarbageCollector(ObjectStore store, ObjectWriter writer, T
         foreach (var dependent in store.FindAll(item => Owners.Of(item).Contains(owner.Uid)))
             Edit(dependent.Key, metadata => Owners.Remove(metadata, owner.Uid));
         Edit(owner.Key, metadata =>
-            metadata["finalizers"] = new JsonArray([
-                .. metadata["finalizers"]!
-                    .AsArray()
-                    .Where(name => name!.GetValue<string>() != Owners.OrphanFinalizer)
-                    .Select(name => name!.DeepClone()),
-            ])
+            metadata["finalizers"]!.AsArray().RemoveAll(name => (string?)name == Owners.OrphanFinalizer)
         );
     }
 

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Simulation.Kubernetes;
@@ -6,32 +7,19 @@ namespace GitOpsKafka.Simulation.Kubernetes;
 /// A label selector in text form, such as <c>a=b,c!=d,e,!f,g in (h,i),j notin (k)</c>. Immutable. Source:
 /// https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors.
 /// </summary>
-internal sealed class LabelSelector(IReadOnlyList<Func<KubeObject, bool>> terms)
+internal sealed partial class LabelSelector(IReadOnlyList<Func<KubeObject, bool>> terms)
 {
     /// <param name="text">Null or empty selects everything.</param>
     public static LabelSelector Parse(string? text) => new([.. SplitTerms(text ?? "").Select(ParseTerm)]);
 
     public bool Matches(KubeObject candidate) => terms.All(term => term(candidate));
 
-    private static IEnumerable<string> SplitTerms(string text)
-    {
-        var (start, depth) = (0, 0);
-        for (var i = 0; i <= text.Length; i++)
-        {
-            var c = i < text.Length ? text[i] : ',';
-            depth += c switch
-            {
-                '(' => 1,
-                ')' => -1,
-                _ => 0,
-            };
-            if (c != ',' || (depth > 0 && i < text.Length))
-                continue;
-            if (text[start..i].Trim() is { Length: > 0 } term)
-                yield return term;
-            start = i + 1;
-        }
-    }
+    private static IEnumerable<string> SplitTerms(string text) =>
+        TermSeparator().Split(text).Select(term => term.Trim()).Where(term => term.Length > 0);
+
+    /// <summary>Matches a comma outside the parentheses of a set.</summary>
+    [GeneratedRegex(@",(?![^(]*\))")]
+    private static partial Regex TermSeparator();
 
     private static Func<KubeObject, bool> ParseTerm(string term)
     {

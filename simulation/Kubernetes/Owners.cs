@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 
@@ -14,9 +13,7 @@ internal static class Owners
     public const string OrphanFinalizer = "orphan";
 
     public static List<string> Of(KubeObject dependent) =>
-        dependent.At("metadata", "ownerReferences") is { ValueKind: JsonValueKind.Array } owners
-            ? [.. owners.EnumerateArray().Select(owner => owner.GetProperty("uid").GetString()!)]
-            : [];
+        [.. dependent.At("metadata", "ownerReferences").Items().Select(owner => owner.Text("uid")!)];
 
     /// <summary>Removes the owner reference with the given UID.</summary>
     public static void Remove(JsonObject metadata, string uid)
@@ -31,7 +28,5 @@ internal static class Owners
     /// Returns whether the object is being deleted with the <c>Orphan</c> policy and may still have dependents.
     /// </summary>
     public static bool IsOrphaningDependents(KubeObject item) =>
-        item.IsTerminating
-        && item.At("metadata", "finalizers") is { } finalizers
-        && finalizers.EnumerateArray().Any(name => name.ValueEquals(OrphanFinalizer));
+        item.IsTerminating && item.HasFinalizer(OrphanFinalizer);
 }

@@ -47,27 +47,13 @@ internal sealed class WriteVerbs(
     }
 
     /// <summary>Performs a read-modify-write update, as controllers and <c>kubectl edit</c> do.</summary>
-    public KubeObject Update(ObjectKey key, WriteRequest request, Action<JsonObject> change)
-    {
-        var traits = KindTraits.Of(key.Type);
-        var updated = writer.Write(key, request, live =>
+    public KubeObject Update(ObjectKey key, WriteRequest request, Action<JsonObject> change) =>
+        Rewrite(key, request, (live, before) =>
         {
-            var before = ObjectDraft.Copy((live ?? throw ApiErrors.NotFound(key)).Object);
             var after = before.DeepClone().AsObject();
             change(after);
-            ApplyConfigs.RestoreIgnoredFields(before, after, request.Subresource, traits);
-            if (JsonNode.DeepEquals(before, after))
-                return new ObjectDraft(after, live.Managers);
-            // As in Kubernetes 1.34, a write to the scale subresource is tracked only if the field has an owner.
-            var written = FieldComparison.Between(before, after, traits.Fields).Written;
-            if (request.Subresource == "scale" && live.Managers.All(owner => owner.Fields.Intersect(written).IsEmpty))
-                return new ObjectDraft(after, live.Managers);
-            var entry = NewEntry(request.Manager, FieldManager.Update, request.Subresource, key.Type);
-            return new ObjectDraft(after, FieldOwnership.Update(before, after, live.Managers, entry, traits.Fields));
+            return new ObjectDraft(after, live.Managers);
         });
-        garbageCollector.ScheduleCollection();
-        return updated;
-    }
 
     /// <summary>Performs the update of a built-in controller, unless the object was deleted concurrently.</summary>
     public void UpdateAsController(ObjectKey key, string manager, string subresource, Action<JsonObject> change) =>
@@ -77,30 +63,20 @@ internal sealed class WriteVerbs(
 
     /// <summary>Performs the PUT or PATCH of a client, which can set preconditions and the managed fields.</summary>
     /// <param name="edit">Takes a copy of the whole live object, and returns the requested object.</param>
-    public KubeObject Replace(ObjectKey key, WriteRequest request, Func<JsonObject, JsonObject> edit)
-    {
-        var traits = KindTraits.Of(key.Type);
-        var replaced = writer.Write(key, request, stored =>
+    public KubeObject Replace(ObjectKey key, WriteRequest request, Func<JsonObject, JsonObject> edit) =>
+        Rewrite(key, request, (live, before) =>
         {
-            var live = stored ?? throw ApiErrors.NotFound(key);
             var json = edit(live.Object.ToNode());
             var requested = KubeObject.Of(key.Type, json);
             ApplyConfigs.CheckPreconditions(requested, live.Object);
             var managers = live.Managers;
             if (json.GetOrAddObject("metadata")["managedFields"] is JsonArray { Count: > 0 } entries)
                 managers = [.. entries.OfType<JsonObject>().Select(entry => ManagedFieldsEntry.Read(entry))];
-            var before = ObjectDraft.Copy(live.Object);
+
             var after = ObjectDraft.Copy(requested);
-            ApplyConfigs.RestoreIgnoredFields(before, after, request.Subresource, traits);
             ApplyConfigs.RestoreSystemFields(before, after);
-            if (JsonNode.DeepEquals(before, after))
-                return new ObjectDraft(after, managers);
-            var author = NewEntry(request.Manager, FieldManager.Update, request.Subresource, key.Type);
-            return new ObjectDraft(after, FieldOwnership.Update(before, after, managers, author, traits.Fields));
+            return new ObjectDraft(after, managers);
         });
-        garbageCollector.ScheduleCollection();
-        return replaced;
-    }
 
     public KubeObject Apply(KubeObject desired, ApplyOptions options, SimulatedUser user)
     {
@@ -148,6 +124,35 @@ internal sealed class WriteVerbs(
         var isDeleted = writer.Delete(key, uid, request, orphanDependents);
         garbageCollector.ScheduleCollection();
         return isDeleted;
+    }
+
+    /// <summary>Stores another version of an object, and gives the changed fields to the writer.</summary>
+    /// <param name="edit">Takes the live object and its <see cref="ObjectDraft.Copy"/>.</param>
+    private KubeObject Rewrite(ObjectKey key, WriteRequest request, Func<StoredObject, JsonObject, ObjectDraft> edit)
+    {
+        var traits = KindTraits.Of(key.Type);
+        var written = writer.Write(key, request, stored =>
+        {
+            var live = stored ?? throw ApiErrors.NotFound(key);
+            var before = ObjectDraft.Copy(live.Object);
+            var (after, managers) = edit(live, before);
+            ApplyConfigs.RestoreIgnoredFields(before, after, request.Subresource, traits);
+            if (JsonNode.DeepEquals(before, after))
+                return new ObjectDraft(after, managers);
+
+            // As in Kubernetes 1.34, a write to the scale subresource is tracked only if the field has an owner.
+            if (request.Subresource == "scale")
+            {
+                var changed = FieldComparison.Between(before, after, traits.Fields).Written;
+                if (managers.All(owner => owner.Fields.Intersect(changed).IsEmpty))
+                    return new ObjectDraft(after, managers);
+            }
+
+            var entry = NewEntry(request.Manager, FieldManager.Update, request.Subresource, key.Type);
+            return new ObjectDraft(after, FieldOwnership.Update(before, after, managers, entry, traits.Fields));
+        });
+        garbageCollector.ScheduleCollection();
+        return written;
     }
 
     /// <summary>Reports a missing object as the client does. The API server stores no empty map in the metadata.</summary>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Simulation.Kubernetes;
@@ -34,11 +33,9 @@ internal static class Pods
         var template = statefulSet.ToNode().GetOrAddObject("spec").GetOrAddObject("template");
         var name = $"{statefulSet.Key.Name}-{ordinal}";
         var metadata = template.GetOrAddObject("metadata").DeepClone().AsObject();
-        (metadata["name"], metadata["namespace"], metadata["generateName"]) = (
-            name,
-            statefulSet.Key.Namespace,
-            statefulSet.Key.Name + "-"
-        );
+        metadata["name"] = name;
+        metadata["namespace"] = statefulSet.Key.Namespace;
+        metadata["generateName"] = statefulSet.Key.Name + "-";
         metadata.Remove("creationTimestamp");
         var labels = metadata.GetOrAddObject("labels");
         labels[RevisionLabel] = revision;
@@ -48,17 +45,14 @@ internal static class Pods
         var spec = template.GetOrAddObject("spec").DeepClone().AsObject();
         spec["hostname"] = name;
         spec["subdomain"] = statefulSet.At("spec", "serviceName")?.GetString();
-        MountPvcs(statefulSet, name, spec);
-        return KubeObject.Of(
-            ResourceType.Pods,
-            new JsonObject
-            {
-                ["apiVersion"] = "v1",
-                ["kind"] = "Pod",
-                ["metadata"] = metadata,
-                ["spec"] = spec,
-            }
-        );
+        foreach (var claim in ClaimNamesOf(statefulSet))
+        {
+            var source = new JsonObject { ["claimName"] = $"{claim}-{name}" };
+            var volume = new JsonObject { ["name"] = claim, ["persistentVolumeClaim"] = source };
+            (spec["volumes"] ??= new JsonArray()).AsArray().Add(volume);
+        }
+
+        return Build(ResourceType.Pods, metadata, spec);
     }
 
     /// <summary>
@@ -67,27 +61,18 @@ internal static class Pods
     /// </summary>
     public static IEnumerable<KubeObject> CreatePvcs(KubeObject statefulSet, int ordinal)
     {
-        foreach (var template in statefulSet.ToNode().GetOrAddObject("spec").ObjectsIn("volumeClaimTemplates"))
+        var spec = statefulSet.ToNode().GetOrAddObject("spec");
+        foreach (var template in spec.ObjectsIn("volumeClaimTemplates"))
         {
-            var pvc = new JsonObject
+            var metadata = new JsonObject
             {
-                ["apiVersion"] = "v1",
-                ["kind"] = "PersistentVolumeClaim",
-                ["spec"] = template["spec"]?.DeepClone(),
+                ["name"] = $"{template.GetOrAddObject("metadata").Text("name")}-{statefulSet.Key.Name}-{ordinal}",
+                ["namespace"] = statefulSet.Key.Namespace,
+                ["labels"] = spec["selector"]?["matchLabels"]?.DeepClone(),
             };
-            var metadata = pvc.GetOrAddObject("metadata");
-            (metadata["name"], metadata["namespace"]) = (
-                $"{template.GetOrAddObject("metadata").Text("name")}-{statefulSet.Key.Name}-{ordinal}",
-                statefulSet.Key.Namespace
-            );
-            metadata["labels"] = statefulSet
-                .ToNode()
-                .GetOrAddObject("spec")
-                .GetOrAddObject("selector")["matchLabels"]
-                ?.DeepClone();
             if (template["metadata"]?["annotations"] is { } annotations)
                 metadata["annotations"] = annotations.DeepClone();
-            yield return KubeObject.Of(ResourceType.PersistentVolumeClaims, pvc);
+            yield return Build(ResourceType.PersistentVolumeClaims, metadata, template["spec"]?.DeepClone());
         }
     }
 
@@ -103,14 +88,8 @@ internal static class Pods
         && labels.EnumerateObject().All(label => pod.Label(label.Name) == label.Value.GetString());
 
     public static bool HasAllVolumes(KubeObject pod, KubeObject statefulSet) =>
-        statefulSet
-            .At("spec", "volumeClaimTemplates")
-            .Items()
-            .All(template =>
-                pod.At("spec", "volumes")
-                    .Items()
-                    .Any(volume => volume.Text("name") == template.At("metadata")?.Text("name"))
-            );
+        ClaimNamesOf(statefulSet)
+            .All(claim => pod.At("spec", "volumes").Items().Any(volume => volume.Text("name") == claim));
 
     /// <summary>Returns the PVCs that the pod refers to.</summary>
     public static IEnumerable<ObjectKey> PvcsOf(KubeObject pod) =>
@@ -120,24 +99,17 @@ internal static class Pods
             .OfType<string>()
             .Select(name => new ObjectKey(ResourceType.PersistentVolumeClaims, pod.Key.Namespace, name));
 
-    private static void MountPvcs(KubeObject statefulSet, string pod, JsonObject spec)
+    private static IEnumerable<string?> ClaimNamesOf(KubeObject statefulSet) =>
+        statefulSet
+            .At("spec", "volumeClaimTemplates")
+            .Items()
+            .Select(template => template.At("metadata")?.Text("name"));
+
+    private static KubeObject Build(ResourceType type, JsonObject metadata, JsonNode? spec)
     {
-        if (statefulSet.At("spec", "volumeClaimTemplates") is not { ValueKind: JsonValueKind.Array } templates)
-            return;
-        var volumes = spec["volumes"] as JsonArray ?? [];
-        foreach (
-            var pvc in templates
-                .EnumerateArray()
-                .Select(pvc => pvc.GetProperty("metadata").GetProperty("name").GetString())
-        )
-            volumes.Add(
-                new JsonObject
-                {
-                    ["name"] = pvc,
-                    ["persistentVolumeClaim"] = new JsonObject { ["claimName"] = $"{pvc}-{pod}" },
-                }
-            );
-        spec["volumes"] = volumes.Parent is null ? volumes : volumes.DeepClone();
+        var json = type.NewObject(metadata);
+        json["spec"] = spec;
+        return KubeObject.Of(type, json);
     }
 
     public static JsonObject OwnerReference(KubeObject statefulSet)

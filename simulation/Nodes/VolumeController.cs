@@ -21,26 +21,16 @@ internal sealed class VolumeController(SimulatedKubernetes api, Kubelet kubelet,
     /// <summary>The time at which the next expansion completes; null if none is in progress.</summary>
     public DateTimeOffset? NextDue => _expansionDueAt.Count == 0 ? null : _expansionDueAt.Values.Min();
 
-    public void CreateDefaultStorageClass() =>
-        api.Verbs.Create(
-            KubeObject.Of(
-                ResourceType.StorageClasses,
-                new JsonObject
-                {
-                    ["apiVersion"] = ResourceType.StorageClasses.ApiVersion,
-                    ["kind"] = ResourceType.StorageClasses.Kind,
-                    ["metadata"] = new JsonObject
-                    {
-                        ["name"] = StandardClass,
-                        ["annotations"] = new JsonObject { ["storageclass.kubernetes.io/is-default-class"] = "true" },
-                    },
-                    ["provisioner"] = "simulated",
-                    ["allowVolumeExpansion"] = true,
-                }
-            ),
-            SimulatedUser.Controllers,
-            "kubectl"
+    public void CreateDefaultStorageClass()
+    {
+        var annotations = new JsonObject { ["storageclass.kubernetes.io/is-default-class"] = "true" };
+        var json = ResourceType.StorageClasses.NewObject(
+            new JsonObject { ["name"] = StandardClass, ["annotations"] = annotations }
         );
+        json["provisioner"] = "simulated";
+        json["allowVolumeExpansion"] = true;
+        api.Verbs.Create(KubeObject.Of(ResourceType.StorageClasses, json), SimulatedUser.Controllers, "kubectl");
+    }
 
     public void Reconcile()
     {
