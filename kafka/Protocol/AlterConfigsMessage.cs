@@ -116,15 +116,14 @@ internal static class AlterConfigsMessage
         ref ResponseReader response
     )
     {
-        var errors = new Dictionary<string, Error>(StringComparer.Ordinal);
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            var error = response.ReadItemError();
-            response.ReadByte(); // resource type
-            errors[response.ReadString() ?? ""] = error;
-            response.SkipTaggedFields();
-        }
-
+        var errors = response.ReadMap(ReadResult);
         return [.. topics.Select(topic => CallResult.Of(topic, errors.GetValueOrDefault(topic.Name)))];
+    }
+
+    private static (string Name, Error Error) ReadResult(ref ResponseReader response)
+    {
+        var error = response.ReadItemError();
+        response.ReadByte(); // resource type
+        return (response.ReadString() ?? "", error);
     }
 }

@@ -36,16 +36,9 @@ internal static class ApiVersionsMessage
         response.ReadInt32(); // correlation id
         var code = response.ReadInt16();
         KafkaErrors.ThrowIfError(Operation, code, (ErrorCode)code == ErrorCode.UnsupportedVersion ? TooOld : null);
-        var requests = ImmutableDictionary.CreateBuilder<ApiKey, ApiRange>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            var range = new ApiRange((ApiKey)response.ReadInt16(), response.ReadInt16(), response.ReadInt16());
-            response.SkipTaggedFields();
-            requests[range.Key] = range;
-        }
-
+        var requests = response.ReadMap(ReadRange);
         response.ReadInt32(); // throttle time
-        return WithFeatures(new BrokerVersions(requests.ToImmutable()), ref response);
+        return WithFeatures(new BrokerVersions(requests.ToImmutableDictionary()), ref response);
     }
 
     private static byte[] Write(short version) =>
@@ -58,9 +51,9 @@ internal static class ApiVersionsMessage
             var tag = response.ReadTaggedField(out var field);
             versions = tag switch
             {
-                SupportedFeaturesTag => versions with { Supported = ReadSupportedFeatures(ref field) },
+                SupportedFeaturesTag => versions with { Supported = ReadFeatures(ref field, ReadSupportedLevels) },
                 FinalizedEpochTag => versions with { Epoch = field.ReadInt64() },
-                FinalizedFeaturesTag => versions with { Finalized = ReadFinalizedFeatures(ref field) },
+                FinalizedFeaturesTag => versions with { Finalized = ReadFeatures(ref field, ReadFinalizedLevel) },
                 _ => versions,
             };
         }
@@ -68,28 +61,27 @@ internal static class ApiVersionsMessage
         return versions;
     }
 
-    private static ImmutableSortedDictionary<string, FeatureLevels> ReadSupportedFeatures(ref ResponseReader field)
+    private static (ApiKey Api, ApiRange Range) ReadRange(ref ResponseReader response)
     {
-        var features = ImmutableSortedDictionary.CreateBuilder<string, FeatureLevels>(StringComparer.Ordinal);
-        for (var count = field.ReadArrayLength(); count > 0; count--)
-        {
-            features[field.ReadString() ?? ""] = new FeatureLevels(field.ReadInt16(), field.ReadInt16());
-            field.SkipTaggedFields();
-        }
-
-        return features.ToImmutable();
+        var range = new ApiRange((ApiKey)response.ReadInt16(), response.ReadInt16(), response.ReadInt16());
+        return (range.Key, range);
     }
 
-    private static ImmutableSortedDictionary<string, int> ReadFinalizedFeatures(ref ResponseReader field)
-    {
-        var features = ImmutableSortedDictionary.CreateBuilder<string, int>(StringComparer.Ordinal);
-        for (var count = field.ReadArrayLength(); count > 0; count--)
-        {
-            features[field.ReadString() ?? ""] = field.ReadInt16();
-            field.ReadInt16(); // minimum level, unused
-            field.SkipTaggedFields();
-        }
+    private static ImmutableSortedDictionary<string, T> ReadFeatures<T>(
+        ref ResponseReader field,
+        FieldReader<T> read
+    ) =>
+        field
+            .ReadMap((ref item) => (item.ReadString() ?? "", read(ref item)))
+            .ToImmutableSortedDictionary(StringComparer.Ordinal);
 
-        return features.ToImmutable();
+    private static FeatureLevels ReadSupportedLevels(ref ResponseReader field) =>
+        new(field.ReadInt16(), field.ReadInt16());
+
+    private static int ReadFinalizedLevel(ref ResponseReader field)
+    {
+        var level = field.ReadInt16();
+        field.ReadInt16(); // minimum level, unused
+        return level;
     }
 }

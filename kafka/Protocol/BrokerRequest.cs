@@ -18,9 +18,9 @@ internal sealed record BrokerRequest<T>(
     Func<short, byte[], T> Read
 ) : IKafkaQuery<T>
 {
-    /// <summary>Creates a request whose response starts with the throttle time, as that of most APIs does.</summary>
+    /// <summary>Creates a request whose response has the usual header, as that of most APIs does.</summary>
     /// <param name="write">Writes the fields between the header and the final tagged fields.</param>
-    /// <param name="read">Parses the fields after the throttle time.</param>
+    /// <param name="read">Parses the fields after the header and a leading throttle time.</param>
     public BrokerRequest(string operation, ApiRange versions, Action<RequestWriter> write, FieldReader<T> read)
         : this(
             operation,

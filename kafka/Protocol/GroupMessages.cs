@@ -87,18 +87,14 @@ internal static class GroupMessages
         return groups;
     }
 
-    private static Dictionary<string, CallResult<BrokerView>> ReadCoordinators(ref ResponseReader response)
-    {
-        var coordinators = new Dictionary<string, CallResult<BrokerView>>(StringComparer.Ordinal);
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            var group = response.ReadString() ?? "";
-            coordinators[group] = ToResult(group, ReadBroker(ref response), response.ReadItemError());
-            response.SkipTaggedFields();
-        }
-
-        return coordinators;
-    }
+    private static Dictionary<string, CallResult<BrokerView>> ReadCoordinators(ref ResponseReader response) =>
+        response.ReadMap(
+            (ref item) =>
+            {
+                var group = item.ReadString() ?? "";
+                return (group, ToResult(group, ReadBroker(ref item), item.ReadItemError()));
+            }
+        );
 
     private static Dictionary<string, CallResult<BrokerView>> ReadCoordinator(string group, ref ResponseReader response)
     {
@@ -129,50 +125,33 @@ internal static class GroupMessages
     private static Dictionary<string, CallResult<List<CommittedOffset>>> ReadOffsets(
         IReadOnlyCollection<string> requested,
         ref ResponseReader response
+    ) =>
+        response.Version >= 8
+            ? response.ReadMap((ref item) => ReadGroupOffsets(item.ReadString() ?? "", ref item))
+            : new[] { ReadGroupOffsets(requested.Single(), ref response) }.ToDictionary();
+
+    private static (string Group, CallResult<List<CommittedOffset>> Offsets) ReadGroupOffsets(
+        string group,
+        ref ResponseReader response
     )
     {
-        var groups = new Dictionary<string, CallResult<List<CommittedOffset>>>(StringComparer.Ordinal);
-        for (var count = response.Version >= 8 ? response.ReadArrayLength() : 1; count > 0; count--)
-        {
-            var group = response.Version >= 8 ? response.ReadString() ?? "" : requested.Single();
-            var offsets = new List<CommittedOffset>();
-            var partitionError = ErrorCode.NoError;
-            for (var topics = response.ReadArrayLength(); topics > 0; topics--)
-                ReadTopicOffsets(ref response, offsets, ref partitionError);
-            var error = (ErrorCode)response.ReadInt16();
-            response.SkipTaggedFields();
-            if (error is ErrorCode.NoError or ErrorCode.GroupIdNotFound)
-                error = partitionError;
-            groups[group] =
-                error == ErrorCode.NoError
-                    ? new(offsets)
-                    : new(null, KafkaErrors.ToException($"read the offsets of group {group}", error));
-        }
-
-        return groups;
+        var partitions = response.ReadPartitions(ReadOffset);
+        var error = (ErrorCode)response.ReadInt16();
+        if (error is ErrorCode.NoError or ErrorCode.GroupIdNotFound)
+            error = partitions.Select(partition => partition.Error).LastOrDefault(code => code != ErrorCode.NoError);
+        if (error != ErrorCode.NoError)
+            return (group, new(null, KafkaErrors.ToException($"read the offsets of group {group}", error)));
+        return (group, new([.. partitions.Select(partition => partition.Committed).Where(found => found.Offset >= 0)]));
     }
 
-    private static void ReadTopicOffsets(
-        ref ResponseReader response,
-        List<CommittedOffset> offsets,
-        ref ErrorCode lastError
+    private static (CommittedOffset Committed, ErrorCode Error) ReadOffset(
+        PartitionId partition,
+        ref ResponseReader response
     )
     {
-        var topic = response.ReadString() ?? "";
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            var partition = new PartitionId(topic, response.ReadInt32());
-            var offset = response.ReadInt64();
-            response.ReadInt32(); // leader epoch
-            var metadata = response.ReadString();
-            var error = (ErrorCode)response.ReadInt16();
-            response.SkipTaggedFields();
-            if (error != ErrorCode.NoError)
-                lastError = error;
-            else if (offset >= 0)
-                offsets.Add(new CommittedOffset(partition, offset, string.IsNullOrEmpty(metadata) ? null : metadata));
-        }
-
-        response.SkipTaggedFields();
+        var offset = response.ReadInt64();
+        response.ReadInt32(); // leader epoch
+        var metadata = response.ReadString() is { Length: > 0 } text ? text : null;
+        return (new CommittedOffset(partition, offset, metadata), (ErrorCode)response.ReadInt16());
     }
 }

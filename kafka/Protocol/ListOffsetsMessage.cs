@@ -47,37 +47,23 @@ internal static class ListOffsetsMessage
                 request.Boolean(readCommitted); // the isolation level, which is 1 for read_committed
                 request.Partitions(partitions, led => led.Id, led => request.Int32(led.LeaderEpoch).Int64(timestamp));
             },
-            (ref response) => Read(ref response, isSearch: timestamp >= 0)
+            (ref response) => response.ReadByPartition((id, ref item) => Read(id, isSearch: timestamp >= 0, ref item))
         );
 
-    private static Dictionary<PartitionId, CallResult<(long Offset, long Timestamp)>> Read(
-        ref ResponseReader response,
-        bool isSearch
+    private static CallResult<(long Offset, long Timestamp)> Read(
+        PartitionId partition,
+        bool isSearch,
+        ref ResponseReader response
     )
     {
-        var offsets = new Dictionary<PartitionId, CallResult<(long Offset, long Timestamp)>>();
-        for (var topics = response.ReadArrayLength(); topics > 0; topics--)
-        {
-            var topic = response.ReadString() ?? "";
-            for (var partitions = response.ReadArrayLength(); partitions > 0; partitions--)
-            {
-                var partition = new PartitionId(topic, response.ReadInt32());
-                var error = (ErrorCode)response.ReadInt16();
-                var timestamp = response.ReadInt64();
-                var offset = response.ReadInt64();
-                response.ReadInt32(); // leader epoch
-                response.SkipTaggedFields();
-                if (error == ErrorCode.NoError && offset < 0 && !isSearch)
-                    error = ErrorCode.OffsetNotAvailable;
-                offsets[partition] =
-                    error == ErrorCode.NoError
-                        ? new((offset, timestamp))
-                        : new(default, KafkaErrors.ToException($"list the offsets of {partition}", error));
-            }
-
-            response.SkipTaggedFields();
-        }
-
-        return offsets;
+        var error = (ErrorCode)response.ReadInt16();
+        var timestamp = response.ReadInt64();
+        var offset = response.ReadInt64();
+        response.ReadInt32(); // leader epoch
+        if (error == ErrorCode.NoError && offset < 0 && !isSearch)
+            error = ErrorCode.OffsetNotAvailable;
+        return error == ErrorCode.NoError
+            ? new((offset, timestamp))
+            : new(default, KafkaErrors.ToException($"list the offsets of {partition}", error));
     }
 }

@@ -30,60 +30,49 @@ internal static class MemberMessages
             "describe groups",
             versions,
             request => request.TextArray(groups).Boolean(false), // no authorized operations
-            (ref response) => Read(protocol, ref response)
+            (ref response) => response.ReadMap((ref item) => ReadGroup(protocol, ref item))
         );
     }
 
-    private static Dictionary<string, CallResult<ImmutableArray<GroupMember>>> Read(
+    private static (string Group, CallResult<ImmutableArray<GroupMember>> Members) ReadGroup(
         RebalanceProtocol protocol,
         ref ResponseReader response
     )
     {
-        var groups = new Dictionary<string, CallResult<ImmutableArray<GroupMember>>>(StringComparer.Ordinal);
-        for (var count = response.ReadArrayLength(); count > 0; count--)
+        var code = (ErrorCode)response.ReadInt16();
+        var message = protocol == RebalanceProtocol.Classic ? null : response.ReadString();
+        var group = response.ReadString() ?? "";
+        if (response.ReadString() == "Dead" && code == ErrorCode.NoError)
+            code = ErrorCode.GroupIdNotFound;
+        var members = protocol switch
         {
-            var code = (ErrorCode)response.ReadInt16();
-            var message = protocol == RebalanceProtocol.Classic ? null : response.ReadString();
-            var group = response.ReadString() ?? "";
-            if (response.ReadString() == "Dead" && code == ErrorCode.NoError)
-                code = ErrorCode.GroupIdNotFound;
-            var members = protocol switch
-            {
-                RebalanceProtocol.Classic => ReadClassicMembers(ref response),
-                RebalanceProtocol.Consumer => ReadConsumerMembers(ref response),
-                _ => StreamsGroupReader.ReadMembers(ref response),
-            };
-            response.ReadInt32(); // authorized operations
-            response.SkipTaggedFields();
-            groups[group] =
-                code == ErrorCode.NoError
-                    ? new(members)
-                    : new(default, KafkaErrors.ToException($"describe group {group}", new Error(code, message ?? "")));
-        }
-
-        return groups;
+            RebalanceProtocol.Classic => ReadClassicMembers(ref response),
+            RebalanceProtocol.Consumer => ReadConsumerMembers(ref response),
+            _ => StreamsGroupReader.ReadMembers(ref response),
+        };
+        response.ReadInt32(); // authorized operations
+        if (code == ErrorCode.NoError)
+            return (group, new(members));
+        var failure = KafkaErrors.ToException($"describe group {group}", new Error(code, message ?? ""));
+        return (group, new(default, failure));
     }
 
     private static ImmutableArray<GroupMember> ReadClassicMembers(ref ResponseReader response)
     {
         var areConsumers = response.ReadString() == "consumer";
         response.ReadUtf8(); // assignor
-        var members = new List<GroupMember>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            var id = response.ReadString() ?? "";
-            var instanceId = response.ReadString();
-            var clientId = response.ReadString() ?? "";
-            var host = response.ReadString() ?? "";
-            response.ReadUtf8(); // subscription
-            var assignment = response.ReadUtf8();
-            response.SkipTaggedFields();
-            members.Add(
-                new GroupMember(id, instanceId, clientId, host, areConsumers ? ParseAssignment(assignment) : [])
-            );
-        }
+        return [.. response.ReadArray((ref member) => ReadClassicMember(areConsumers, ref member))];
+    }
 
-        return [.. members];
+    private static GroupMember ReadClassicMember(bool isConsumer, ref ResponseReader response)
+    {
+        var id = response.ReadString() ?? "";
+        var instanceId = response.ReadString();
+        var clientId = response.ReadString() ?? "";
+        var host = response.ReadString() ?? "";
+        response.ReadUtf8(); // subscription
+        var assignment = response.ReadUtf8();
+        return new GroupMember(id, instanceId, clientId, host, isConsumer ? ParseAssignment(assignment) : []);
     }
 
     /// <summary>
@@ -119,25 +108,22 @@ internal static class MemberMessages
         response.ReadInt32(); // group epoch
         response.ReadInt32(); // assignment epoch
         response.ReadUtf8(); // assignor
-        var members = new List<GroupMember>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            var id = response.ReadString() ?? "";
-            var instanceId = response.ReadString();
-            response.ReadUtf8(); // rack
-            response.ReadInt32(); // member epoch
-            var clientId = response.ReadString() ?? "";
-            var host = response.ReadString() ?? "";
-            for (var topics = response.ReadArrayLength(); topics > 0; topics--)
-                response.ReadUtf8();
-            response.ReadUtf8(); // subscribed pattern
-            var partitions = ReadConsumerAssignment(ref response);
-            ReadConsumerAssignment(ref response); // target assignment
-            response.SkipTaggedFields();
-            members.Add(new GroupMember(id, instanceId, clientId, host, partitions));
-        }
+        return [.. response.ReadArray(ReadConsumerMember)];
+    }
 
-        return [.. members];
+    private static GroupMember ReadConsumerMember(ref ResponseReader response)
+    {
+        var id = response.ReadString() ?? "";
+        var instanceId = response.ReadString();
+        response.ReadUtf8(); // rack
+        response.ReadInt32(); // member epoch
+        var clientId = response.ReadString() ?? "";
+        var host = response.ReadString() ?? "";
+        response.ReadStringArray(); // subscribed topics
+        response.ReadUtf8(); // subscribed pattern
+        var partitions = ReadConsumerAssignment(ref response);
+        ReadConsumerAssignment(ref response); // target assignment
+        return new GroupMember(id, instanceId, clientId, host, partitions);
     }
 
     private static ImmutableArray<PartitionId> ReadConsumerAssignment(ref ResponseReader response)

@@ -12,76 +12,53 @@ internal static class QuorumMessage
 {
     private const string Operation = "describe the quorum";
 
-    private const ApiKey Key = ApiKey.DescribeQuorum;
-
     /// <summary>The request. A failure can mean that the quorum has no leader.</summary>
     public static BrokerRequest<QuorumView> Request { get; } =
-        new(Operation, new ApiRange(Key, 1, 2), Write, static (version, response) => ReadResponse(version, response));
+        new(Operation, new ApiRange(ApiKey.DescribeQuorum, 1, 2), Write, ReadResponse);
 
-    private static byte[] Write(short version) =>
-        new RequestWriter(Key, version)
-            .ArrayLength(1)
-            .Text("__cluster_metadata")
-            .ArrayLength(1)
-            .Int32(0)
-            .NoTags()
-            .NoTags()
-            .NoTags()
-            .ToArray();
+    private static void Write(RequestWriter request) =>
+        request.ArrayLength(1).Text("__cluster_metadata").ArrayLength(1).Int32(0).NoTags().NoTags();
 
-    private static QuorumView ReadResponse(short version, ReadOnlySpan<byte> bytes)
+    private static QuorumView ReadResponse(ref ResponseReader response)
     {
-        var response = new ResponseReader(bytes);
-        ReadErrorAndThrow(version, ref response);
-        if (response.ReadArrayLength() != 1)
-            throw new IOException("the broker's response is malformed");
+        ReadErrorAndThrow(ref response);
+        response.MoveToSingleResult();
         response.ReadString();
-        if (response.ReadArrayLength() != 1)
-            throw new IOException("the broker's response is malformed");
+        response.MoveToSingleResult();
         response.ReadInt32(); // partition
-        ReadErrorAndThrow(version, ref response);
+        ReadErrorAndThrow(ref response);
         var leader = response.ReadInt32();
         response.ReadInt32(); // leader epoch
         var highWatermark = response.ReadInt64();
-        var voters = response.ReadArray((ref item) => ReadReplica(version, ref item));
-        var observers = response.ReadArray((ref item) => ReadReplica(version, ref item));
+        var voters = response.ReadArray(ReadReplica);
+        var observers = response.ReadArray(ReadReplica);
         response.SkipTaggedFields(); // of the partition
         response.SkipTaggedFields(); // of the topic
         return ToQuorumView(leader, voters, observers) with
         {
             HighWatermark = highWatermark,
-            Listeners = version >= 2 ? ReadListeners(ref response) : [],
+            Listeners = response.Version >= 2 ? response.ReadMap(ReadNode).ToImmutableDictionary() : [],
         };
     }
 
-    private static ImmutableDictionary<int, ImmutableArray<string>> ReadListeners(ref ResponseReader response)
+    private static (int Id, ImmutableArray<string> Listeners) ReadNode(ref ResponseReader response) =>
+        (response.ReadInt32(), [.. response.ReadArray(ReadListenerName)]);
+
+    private static string ReadListenerName(ref ResponseReader response)
     {
-        var nodes = ImmutableDictionary.CreateBuilder<int, ImmutableArray<string>>();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            var (id, names) = (response.ReadInt32(), new List<string>());
-            for (var listeners = response.ReadArrayLength(); listeners > 0; listeners--)
-            {
-                names.Add(response.ReadString() ?? "");
-                response.ReadString(); // host
-                response.ReadInt16(); // port
-                response.SkipTaggedFields();
-            }
-
-            response.SkipTaggedFields();
-            nodes[id] = [.. names];
-        }
-
-        return nodes.ToImmutable();
+        var name = response.ReadString() ?? "";
+        response.ReadString(); // host
+        response.ReadInt16(); // port
+        return name;
     }
 
-    private static void ReadErrorAndThrow(short version, ref ResponseReader response) =>
-        KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), version >= 2 ? response.ReadString() : null);
+    private static void ReadErrorAndThrow(ref ResponseReader response) =>
+        KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), response.Version >= 2 ? response.ReadString() : null);
 
-    private static Replica ReadReplica(short version, ref ResponseReader response)
+    private static Replica ReadReplica(ref ResponseReader response)
     {
         var id = response.ReadInt32();
-        var directory = version >= 2 ? response.ReadUuid() : Guid.Empty;
+        var directory = response.Version >= 2 ? response.ReadUuid() : Guid.Empty;
         var endOffset = response.ReadInt64();
         response.ReadInt64(); // last fetch timestamp
         return new Replica(id, directory, endOffset, response.ReadInt64());

@@ -38,37 +38,23 @@ internal static class QuotasMessage
             .Map(Decode);
 
     /// <summary>Reads an entity, which has the same encoding in the response to a change.</summary>
-    public static IReadOnlyDictionary<string, string?> ReadEntity(ref ResponseReader response)
-    {
-        var entity = new SortedDictionary<string, string?>(StringComparer.Ordinal);
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            entity[response.ReadString() ?? ""] = response.ReadString();
-            response.SkipTaggedFields();
-        }
-
-        return entity;
-    }
+    public static IReadOnlyDictionary<string, string?> ReadEntity(ref ResponseReader response) =>
+        ReadSorted(ref response, static (ref item) => item.ReadString());
 
     /// <returns>Null if a part has an unknown type, such as Redpanda's <c>client-id-prefix</c>.</returns>
     public static QuotaEntity? DecodeEntity(IReadOnlyDictionary<string, string?> parts)
     {
-        var entity = new QuotaEntity();
-        foreach (var (type, text) in parts)
+        // If only the unknown part were ignored, the quota would be attributed to the wrong entity.
+        if (parts.Keys.Any(type => type is not (User or ClientId or Ip)))
+            return null;
+        return new QuotaEntity
         {
-            var name = new QuotaName(text);
-            entity = type switch
-            {
-                _ when entity is null => null,
-                User => entity with { User = name },
-                ClientId => entity with { ClientId = name },
-                Ip => entity with { Ip = name },
-                // If only the unknown part were ignored, the quota would be attributed to the wrong entity.
-                _ => null,
-            };
-        }
+            User = NameOf(User),
+            ClientId = NameOf(ClientId),
+            Ip = NameOf(Ip),
+        };
 
-        return entity;
+        QuotaName? NameOf(string type) => parts.TryGetValue(type, out var name) ? new QuotaName(name) : null;
     }
 
     private static BrokerRequest<List<LiveQuota>> Describe(Action<RequestWriter> writeFilter) =>
@@ -77,23 +63,14 @@ internal static class QuotasMessage
     private static List<LiveQuota> Read(ref ResponseReader response)
     {
         response.ReadSuccess(Operation);
-        var quotas = new List<LiveQuota>();
-        for (var entries = response.ReadArrayLength(); entries > 0; entries--)
-        {
-            var entity = ReadEntity(ref response);
-            var limits = new SortedDictionary<string, double>(StringComparer.Ordinal);
-            for (var count = response.ReadArrayLength(); count > 0; count--)
-            {
-                limits[response.ReadString() ?? ""] = response.ReadFloat64();
-                response.SkipTaggedFields();
-            }
-
-            response.SkipTaggedFields();
-            quotas.Add(new LiveQuota(entity, limits));
-        }
-
-        return quotas;
+        return response.ReadArray(ReadQuota);
     }
+
+    private static LiveQuota ReadQuota(ref ResponseReader response) =>
+        new(ReadEntity(ref response), ReadSorted(ref response, static (ref item) => item.ReadFloat64()));
+
+    private static SortedDictionary<string, T> ReadSorted<T>(ref ResponseReader response, FieldReader<T> readValue) =>
+        new(response.ReadMap((ref item) => (item.ReadString() ?? "", readValue(ref item))), StringComparer.Ordinal);
 
     private static ImmutableDictionary<QuotaEntity, QuotaLimits> Decode(List<LiveQuota> quotas)
     {
@@ -110,20 +87,15 @@ internal static class QuotasMessage
     /// <summary>Ignores the limits that newer brokers may add.</summary>
     private static QuotaLimits DecodeLimits(LiveQuota quota)
     {
-        var limits = QuotaLimits.None;
-        foreach (var (limit, value) in quota.Limits)
+        return new QuotaLimits
         {
-            limits = limit switch
-            {
-                ProducerByteRate => limits with { ProducerByteRate = (long)value },
-                ConsumerByteRate => limits with { ConsumerByteRate = (long)value },
-                RequestPercentage => limits with { RequestPercentage = value },
-                ControllerMutationRate => limits with { ControllerMutationRate = value },
-                ConnectionCreationRate => limits with { ConnectionCreationRate = (int)value },
-                _ => limits,
-            };
-        }
+            ProducerByteRate = (long?)Find(ProducerByteRate),
+            ConsumerByteRate = (long?)Find(ConsumerByteRate),
+            RequestPercentage = Find(RequestPercentage),
+            ControllerMutationRate = Find(ControllerMutationRate),
+            ConnectionCreationRate = (int?)Find(ConnectionCreationRate),
+        };
 
-        return limits;
+        double? Find(string limit) => quota.Limits.TryGetValue(limit, out var value) ? value : null;
     }
 }

@@ -35,11 +35,12 @@ internal ref struct ResponseReader
     /// <summary>The version of the request. Only <see cref="Parse"/> sets it.</summary>
     public short Version { get; private init; }
 
-    /// <summary>Parses a response that starts with the throttle time.</summary>
+    /// <summary>Parses a response, after its throttle time if it starts with one.</summary>
     public static T Parse<T>(ApiKey apiKey, short version, ReadOnlySpan<byte> bytes, FieldReader<T> read)
     {
         var response = new ResponseReader(bytes, apiKey.IsFlexible(version)) { Version = version };
-        response.ReadInt32(); // throttle time
+        if (apiKey is not (ApiKey.Produce or ApiKey.DescribeQuorum or ApiKey.ReadShareGroupState))
+            response.ReadInt32(); // throttle time
         return read(ref response);
     }
 
@@ -131,7 +132,15 @@ internal ref struct ResponseReader
         return items;
     }
 
-    /// <summary>Moves to the only result in the response to a request that altered one resource.</summary>
+    /// <summary>Reads an array of structures that have a key. The last one wins if a key is repeated.</summary>
+    public Dictionary<TKey, TValue> ReadMap<TKey, TValue>(FieldReader<(TKey, TValue)> read)
+        where TKey : notnull => ToMap(ReadArray(read));
+
+    /// <summary>Like <see cref="ReadPartitions"/>, with the partition as the key of each structure.</summary>
+    public Dictionary<PartitionId, T> ReadByPartition<T>(PartitionFieldReader<T> read) =>
+        ToMap(ReadPartitions((partition, ref item) => (partition, read(partition, ref item))));
+
+    /// <summary>Moves to the only result in the response to a request about one resource.</summary>
     public void MoveToSingleResult()
     {
         if (ReadArrayLength() != 1)
@@ -187,6 +196,15 @@ internal ref struct ResponseReader
         var taken = _remaining[..length];
         _remaining = _remaining[length..];
         return taken;
+    }
+
+    private static Dictionary<TKey, TValue> ToMap<TKey, TValue>(List<(TKey, TValue)> items)
+        where TKey : notnull
+    {
+        var map = new Dictionary<TKey, TValue>(items.Count);
+        foreach (var (key, value) in items)
+            map[key] = value;
+        return map;
     }
 
     private static IOException Malformed() => new("the broker's response is malformed");

@@ -32,14 +32,7 @@ internal static class SetPasswordMessage
     /// <summary>Matches the results by name, because Kafka returns them in any order.</summary>
     private static List<CallResult<bool>> Read(IReadOnlyList<PasswordChange> changes, ref ResponseReader response)
     {
-        var errors = new Dictionary<string, Error>(StringComparer.Ordinal);
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            var user = response.ReadString() ?? "";
-            errors[user] = response.ReadItemError();
-            response.SkipTaggedFields();
-        }
-
+        var errors = response.ReadMap((ref item) => (item.ReadString() ?? "", item.ReadItemError()));
         return
         [
             .. changes.Select(change =>

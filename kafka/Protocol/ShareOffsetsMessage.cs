@@ -21,44 +21,32 @@ internal static class ShareOffsetsMessage
             "read share group offsets",
             new ApiRange(ApiKey.DescribeShareGroupOffsets, 0, 0),
             request => request.ArrayOf(groups, group => request.Text(group).NullArray()), // all topics
-            Read
+            static (ref response) => response.ReadMap(ReadGroup)
         );
 
-    private static Dictionary<string, CallResult<List<CommittedOffset>>> Read(ref ResponseReader response)
+    private static (string Group, CallResult<List<CommittedOffset>> Offsets) ReadGroup(ref ResponseReader response)
     {
-        var groups = new Dictionary<string, CallResult<List<CommittedOffset>>>(StringComparer.Ordinal);
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            var group = response.ReadString() ?? "";
-            var offsets = new List<CommittedOffset>();
-            for (var topics = response.ReadArrayLength(); topics > 0; topics--)
-                ReadTopic(ref response, offsets);
-            var error = response.ReadItemError();
-            response.SkipTaggedFields();
-            groups[group] = error.Code is ErrorCode.NoError or ErrorCode.GroupIdNotFound
-                ? new(offsets)
-                : new(null, KafkaErrors.ToException($"read the offsets of share group {group}", error));
-        }
-
-        return groups;
+        var group = response.ReadString() ?? "";
+        var topics = response.ReadArray(ReadTopic);
+        var error = response.ReadItemError();
+        if (error.Code is ErrorCode.NoError or ErrorCode.GroupIdNotFound)
+            return (group, new([.. topics.SelectMany(offsets => offsets)]));
+        return (group, new(null, KafkaErrors.ToException($"read the offsets of share group {group}", error)));
     }
 
-    private static void ReadTopic(ref ResponseReader response, List<CommittedOffset> offsets)
+    private static List<CommittedOffset> ReadTopic(ref ResponseReader response)
     {
         var topic = response.ReadString() ?? "";
         response.ReadUuid(); // topic ID
-        for (var count = response.ReadArrayLength(); count > 0; count--)
-        {
-            var partition = new PartitionId(topic, response.ReadInt32());
-            var offset = response.ReadInt64();
-            var epoch = response.ReadInt32();
+        return response.ReadArray((ref item) => ReadPartition(new PartitionId(topic, item.ReadInt32()), ref item));
+    }
 
-            // A partition without a leader has an error, which must not hide the offsets of the other partitions.
-            var isKnown = !response.ReadItemError().IsError;
-            response.SkipTaggedFields();
-            offsets.Add(new CommittedOffset(partition, isKnown ? offset : -1, Metadata: null) { LeaderEpoch = epoch });
-        }
-
-        response.SkipTaggedFields();
+    private static CommittedOffset ReadPartition(PartitionId partition, ref ResponseReader response)
+    {
+        var offset = response.ReadInt64();
+        var epoch = response.ReadInt32();
+        // A partition without a leader has an error, which must not hide the offsets of the other partitions.
+        var isKnown = !response.ReadItemError().IsError;
+        return new CommittedOffset(partition, isKnown ? offset : -1, Metadata: null) { LeaderEpoch = epoch };
     }
 }

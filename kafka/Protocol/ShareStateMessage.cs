@@ -18,18 +18,16 @@ internal static class ShareStateMessage
     /// epoch, and Kafka 4.2 rejects -1.
     /// </param>
     public static BrokerRequest<ShareState> Create(string group, Guid topicId, CommittedOffset start) =>
-        new(Operation, Versions, version => Write(version, group, topicId, start), static (_, bytes) => Read(bytes));
+        new(Operation, Versions, request => Write(request, group, topicId, start), Read);
 
-    private static byte[] Write(short version, string group, Guid topicId, CommittedOffset start)
+    private static void Write(RequestWriter request, string group, Guid topicId, CommittedOffset start)
     {
-        var request = new RequestWriter(Versions.Key, version).Text(group).ArrayLength(1).Uuid(topicId);
-        request.ArrayLength(1).Int32(start.Partition.Number).Int32(start.LeaderEpoch).NoTags();
-        return request.NoTags().NoTags().ToArray();
+        request.Text(group).ArrayLength(1).Uuid(topicId);
+        request.ArrayLength(1).Int32(start.Partition.Number).Int32(start.LeaderEpoch).NoTags().NoTags();
     }
 
-    private static ShareState Read(ReadOnlySpan<byte> bytes)
+    private static ShareState Read(ref ResponseReader response)
     {
-        var response = new ResponseReader(bytes);
         response.ReadArrayLength(); // one topic
         response.ReadUuid();
         response.ReadArrayLength(); // one partition

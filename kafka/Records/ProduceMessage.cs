@@ -1,6 +1,5 @@
 using System.Buffers;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
 
 namespace GitOpsKafka.Kafka.Records;
@@ -41,7 +40,7 @@ internal static class ProduceMessage
             "write records",
             new ApiRange(ApiKey.Produce, 7, 9),
             version => Write(version, batches, buffer).ToArray(),
-            static (version, bytes) => Read(version, bytes)
+            static (version, bytes) => ResponseReader.Parse(ApiKey.Produce, version, bytes, Read)
         )
         {
             WriteBuffered = version => Write(version, batches, buffer),
@@ -49,55 +48,29 @@ internal static class ProduceMessage
 
     private static ReadOnlyMemory<byte> Write(short version, IReadOnlyList<RecordBatch> batches, byte[] buffer)
     {
-        var topics = batches.ToLookup(batch => batch.Partition.Topic, StringComparer.Ordinal);
-        var request = new RequestWriter(ApiKey.Produce, version, buffer)
-            .Text(null) // transactional id
-            .Int16(AllReplicas)
-            .Int32(ReplicationTimeoutMs)
-            .ArrayLength(topics.Count);
-        foreach (var topic in topics)
-        {
-            request.Text(topic.Key).ArrayLength(topic.Count());
-            foreach (var batch in topic)
-                request.Int32(batch.Partition.Number).Bytes(batch.Bytes).NoTags();
-            request.NoTags();
-        }
-
+        var request = new RequestWriter(ApiKey.Produce, version, buffer);
+        request.Text(null); // transactional id
+        request.Int16(AllReplicas).Int32(ReplicationTimeoutMs);
+        request.Partitions(batches, batch => batch.Partition, batch => request.Bytes(batch.Bytes));
         return request.NoTags().AsMemory();
     }
 
-    private static ProduceResponse Read(short version, ReadOnlySpan<byte> bytes)
-    {
-        var response = new ResponseReader(bytes, ApiKey.Produce.IsFlexible(version));
-        var results = new Dictionary<PartitionId, (Error, long)>();
-        for (var topics = response.ReadArrayLength(); topics > 0; topics--)
-        {
-            var topic = response.ReadString() ?? "";
-            for (var partitions = response.ReadArrayLength(); partitions > 0; partitions--)
-                results[new PartitionId(topic, response.ReadInt32())] = ReadPartition(version, ref response);
-            response.SkipTaggedFields();
-        }
+    private static ProduceResponse Read(ref ResponseReader response) =>
+        new(
+            response.ReadByPartition((_, ref item) => ReadPartition(ref item)),
+            TimeSpan.FromMilliseconds(response.ReadInt32())
+        );
 
-        return new ProduceResponse(results, TimeSpan.FromMilliseconds(response.ReadInt32()));
-    }
-
-    private static (Error Error, long BaseOffset) ReadPartition(short version, ref ResponseReader response)
+    private static (Error Error, long BaseOffset) ReadPartition(ref ResponseReader response)
     {
         var code = (ErrorCode)response.ReadInt16();
         var baseOffset = response.ReadInt64();
         response.ReadInt64(); // log append time
         response.ReadInt64(); // log start offset
-        if (version < 8)
+        if (response.Version < 8)
             return (new Error(code), baseOffset);
-        for (var errors = response.ReadArrayLength(); errors > 0; errors--)
-        {
-            response.ReadInt32(); // index of the record
-            response.ReadUtf8(); // message, which the summary repeats
-            response.SkipTaggedFields();
-        }
-
-        var error = new Error(code, response.ReadString() ?? "");
-        response.SkipTaggedFields();
-        return (error, baseOffset);
+        // The message of the batch repeats the errors of its records, each of which has an index and a message.
+        response.ReadArray((ref item) => (item.ReadInt32(), item.ReadString()));
+        return (new Error(code, response.ReadString() ?? ""), baseOffset);
     }
 }
