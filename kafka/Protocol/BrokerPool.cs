@@ -219,12 +219,8 @@ internal sealed class BrokerPool(Func<BrokerView, CancellationToken, Task<Broker
         public List<PooledSession> Idle { get; } = [];
     }
 
-    private sealed class PooledSession(BrokerSession session, long openedAt)
+    private sealed record PooledSession(BrokerSession Session, long OpenedAt)
     {
-        public BrokerSession Session => session;
-
-        public long OpenedAt => openedAt;
-
         public long IdleSince { get; set; }
     }
 }

@@ -8,29 +8,23 @@ namespace GitOpsKafka.Kafka.Protocol;
 /// The new SCRAM credential of one user, or its removal. It holds a salted hash and never the password.
 /// Immutable. Source: RFC 5802.
 /// </summary>
-internal sealed class PasswordChange : IBatchedWrite
+/// <param name="Name">The user name.</param>
+/// <param name="Mechanism"><see cref="PasswordsMessage.Sha512"/> or <see cref="PasswordsMessage.Sha256"/>.</param>
+internal sealed record PasswordChange(
+    string Name,
+    byte Mechanism,
+    int Iterations,
+    ReadOnlyMemory<byte> Salt,
+    ReadOnlyMemory<byte> SaltedPassword
+) : IBatchedWrite
 {
     private const int SaltLength = 32;
-
-    private PasswordChange(string user) => Name = user;
-
-    /// <summary>The user name.</summary>
-    public string Name { get; }
 
     public string Operation => $"{(IsRemoval ? "remove" : "set")} the password of user {Name}";
 
     public int Weight => WriteBatch.Weight(1, Name);
 
     public bool IsRemoval => SaltedPassword.IsEmpty;
-
-    /// <summary><see cref="PasswordsMessage.Sha512"/> or <see cref="PasswordsMessage.Sha256"/>.</summary>
-    public byte Mechanism { get; private init; }
-
-    public int Iterations { get; private init; }
-
-    public ReadOnlyMemory<byte> Salt { get; private init; }
-
-    public ReadOnlyMemory<byte> SaltedPassword { get; private init; }
 
     /// <summary>Hashes the password with a random salt, which takes a few milliseconds of CPU time by design.</summary>
     public static PasswordChange Set(
@@ -42,21 +36,16 @@ internal sealed class PasswordChange : IBatchedWrite
     {
         var isSha256 = mechanism == PasswordsMessage.Sha256;
         var salt = RandomNumberGenerator.GetBytes(SaltLength);
-        return new PasswordChange(user)
-        {
-            Mechanism = mechanism,
-            Iterations = iterations,
-            Salt = salt,
-            SaltedPassword = Rfc2898DeriveBytes.Pbkdf2(
-                Encoding.UTF8.GetBytes(password.Reveal()),
-                salt,
-                iterations,
-                isSha256 ? HashAlgorithmName.SHA256 : HashAlgorithmName.SHA512,
-                isSha256 ? SHA256.HashSizeInBytes : SHA512.HashSizeInBytes
-            ),
-        };
+        var hash = Rfc2898DeriveBytes.Pbkdf2(
+            Encoding.UTF8.GetBytes(password.Reveal()),
+            salt,
+            iterations,
+            isSha256 ? HashAlgorithmName.SHA256 : HashAlgorithmName.SHA512,
+            isSha256 ? SHA256.HashSizeInBytes : SHA512.HashSizeInBytes
+        );
+        return new PasswordChange(user, mechanism, iterations, salt, hash);
     }
 
     public static PasswordChange Remove(string user, byte mechanism = PasswordsMessage.Sha512) =>
-        new(user) { Mechanism = mechanism };
+        new(user, mechanism, Iterations: 0, Salt: default, SaltedPassword: default);
 }

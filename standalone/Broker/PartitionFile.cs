@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
-using System.Numerics;
 using System.Text.Json;
+using GitOpsKafka.Kafka.Records;
 using Microsoft.Win32.SafeHandles;
 
 namespace GitOpsKafka.Standalone.Broker;
@@ -127,11 +127,7 @@ internal sealed class PartitionFile(string path) : IDisposable
 
     public void Dispose() => _log.Dispose();
 
-    private static bool HasValidChecksum(byte[] batch)
-    {
-        var checksum = uint.MaxValue;
-        foreach (var value in batch.AsSpan(ChecksumPosition + sizeof(uint)))
-            checksum = BitOperations.Crc32C(checksum, value);
-        return ~checksum == BinaryPrimitives.ReadUInt32BigEndian(batch.AsSpan(ChecksumPosition));
-    }
+    private static bool HasValidChecksum(byte[] batch) =>
+        RecordBatchHeader.Crc32C(batch.AsSpan(ChecksumPosition + sizeof(uint)))
+        == BinaryPrimitives.ReadUInt32BigEndian(batch.AsSpan(ChecksumPosition));
 }
