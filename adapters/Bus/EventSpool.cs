@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging;
@@ -16,7 +17,7 @@ internal sealed class EventSpool : IDisposable
 
     private readonly Lock _sync = new();
     private readonly SharedFlush _flush = new();
-    private readonly ConfirmationWaiters _waiters = new();
+    private readonly ChangeSignal _confirmations = new();
     private readonly string _role;
     private readonly long _maxPendingBytes;
     private readonly FileStream _directoryLock;
@@ -119,8 +120,9 @@ internal sealed class EventSpool : IDisposable
             ApplyDeferred(new SpoolRecord.Confirmed(sequence, partition, offset));
             if (_state.Pending.IsEmpty)
                 _file.WriteDeferred();
-            _waiters.Release(_state.Oldest?.Sequence);
         }
+
+        _confirmations.Raise();
     }
 
     /// <summary>Records the end offsets that recovery found. Events may be sent after this call.</summary>
@@ -136,14 +138,11 @@ internal sealed class EventSpool : IDisposable
     }
 
     /// <summary>Completes when Kafka has confirmed all events up to the sequence number.</summary>
-    public Task WhenConfirmedAsync(long sequence, CancellationToken cancellationToken)
+    public async Task WhenConfirmedAsync(long sequence, CancellationToken cancellationToken)
     {
-        lock (_sync)
-        {
-            var confirmed = _waiters.Add(sequence);
-            _waiters.Release(_state.Oldest?.Sequence);
-            return confirmed.WaitAsync(cancellationToken);
-        }
+        var version = _confirmations.Version;
+        while (_state.Oldest?.Sequence <= sequence)
+            version = await _confirmations.WaitAsync(version, cancellationToken);
     }
 
     /// <summary>

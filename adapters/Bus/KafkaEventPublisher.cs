@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using System.Threading.Channels;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Ports;
@@ -21,9 +21,7 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
 
     private static readonly Backoff Backoff = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(5));
 
-    private readonly Channel<bool> _wakeSignal = Channel.CreateBounded<bool>(
-        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
-    );
+    private readonly ChangeSignal _wakeSignal = new();
     private readonly BusOptions _options;
     private readonly PublisherName _name;
     private readonly TimeProvider _time;
@@ -93,7 +91,7 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
         }
         finally
         {
-            _wakeSignal.Writer.TryWrite(true);
+            _wakeSignal.Raise();
         }
 
         _metrics.RecordPublished(events.Count);
@@ -202,18 +200,14 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
         _spool.ThrowIfBroken();
         _maxEventBytes = await EventTopic.EnsureAsync(_clients, _logger, cancellationToken);
         var partitions = await SpoolRecovery.RunAsync(_spool, _reader, _logger, cancellationToken);
-        using var session = new ProducerSession(
-            _clients,
-            _spool,
-            new SendWindow(partitions),
-            _wakeSignal,
-            _time,
-            _metrics,
-            isBatching
-        );
+        var window = new SendWindow(partitions);
+        var session = new ProducerSession(_options.Topic, _spool, window, _wakeSignal, _time, _metrics);
+
+        // Disposing the producer abandons the in-flight events. They remain in the spool.
+        using var producer = _clients.CreateProducer(isBatching, session.OnError);
         IsConnected = true;
         _logger.BusConnected(_spool.Head.Producer, _spool.PendingCount);
-        await session.RunAsync(cancellationToken);
+        await session.RunAsync(producer, cancellationToken);
     }
 
     private List<SealedEvent> Seal(IReadOnlyList<PlatformEvent> events, ChainHead head)

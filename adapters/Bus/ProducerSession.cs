@@ -1,6 +1,6 @@
 using System.Text;
-using System.Threading.Channels;
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Ports;
 
@@ -11,7 +11,15 @@ namespace GitOpsKafka.Adapters.Bus;
 /// unknown which in-flight events arrived, so the publisher discards the session and reads the event topic before it
 /// starts the next one.
 /// </summary>
-internal sealed class ProducerSession : IDisposable
+/// <param name="wakeSignal">Signals that there may be more events to send.</param>
+internal sealed class ProducerSession(
+    string topic,
+    EventSpool spool,
+    SendWindow window,
+    ChangeSignal wakeSignal,
+    TimeProvider time,
+    BusMetrics metrics
+)
 {
     private const int BatchSize = 256;
 
@@ -19,40 +27,13 @@ internal sealed class ProducerSession : IDisposable
 
     private readonly TaskCompletionSource _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Headers _headers = new() { { "content-type", Encoding.UTF8.GetBytes(EventCodec.ContentType) } };
-    private readonly EventSpool _spool;
-    private readonly SendWindow _window;
-    private readonly Channel<bool> _wakeSignal;
-    private readonly TimeProvider _time;
-    private readonly BusMetrics _metrics;
-    private readonly string _topic;
-    private readonly IProducer<string, byte[]> _producer;
 
-    /// <param name="wakeSignal">Signals that there may be more events to send.</param>
-    /// <param name="isBatching">False sends each event in its own record batch.</param>
-    public ProducerSession(
-        BusClientFactory clients,
-        EventSpool spool,
-        SendWindow window,
-        Channel<bool> wakeSignal,
-        TimeProvider time,
-        BusMetrics metrics,
-        bool isBatching
-    )
+    /// <summary>Handles an error of the producer. It is called on the client's thread.</summary>
+    public void OnError(Error error)
     {
-        (_spool, _window, _wakeSignal, _time, _metrics, _topic) = (
-            spool,
-            window,
-            wakeSignal,
-            time,
-            metrics,
-            clients.Options.Topic
-        );
-        _producer = clients.CreateProducer(isBatching, error =>
-        {
-            // A gapless error is followed by the delivery report of the rejected batch, which has the actual cause.
-            if (error.IsFatal && error.Code != ErrorCode.Local_GaplessGuarantee)
-                Fail(error);
-        });
+        // A gapless error is followed by the delivery report of the rejected batch, which has the actual cause.
+        if (error.IsFatal && error.Code != ErrorCode.Local_GaplessGuarantee)
+            Fail(error);
     }
 
     /// <summary>
@@ -61,47 +42,40 @@ internal sealed class ProducerSession : IDisposable
     /// </summary>
     /// <exception cref="KafkaException">An event was not delivered, or its delivery is uncertain.</exception>
     /// <exception cref="SpoolException">The disk failed.</exception>
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public async Task RunAsync(IProducer<string, byte[]> producer, CancellationToken cancellationToken)
     {
         var lastQueued = 0L;
         while (!_completion.Task.IsCompleted)
         {
-            _spool.ThrowIfBroken();
-            foreach (var pending in _spool.GetDurableAfter(lastQueued, BatchSize))
+            var version = wakeSignal.Version;
+            spool.ThrowIfBroken();
+            foreach (var pending in spool.GetDurableAfter(lastQueued, BatchSize))
             {
-                _window.Add(pending);
+                window.Add(pending);
                 lastQueued = pending.Sequence;
             }
 
-            foreach (var pending in _window.TakeReady())
-                await SendAsync(pending, cancellationToken);
+            foreach (var pending in window.TakeReady())
+                await SendAsync(producer, pending, cancellationToken);
 
-            await _spool.CompactAsync();
-            if (_spool.GetDurableAfter(lastQueued, 1).Count == 0)
-                await WaitAsync(cancellationToken);
+            await spool.CompactAsync();
+            if (spool.GetDurableAfter(lastQueued, 1).Count == 0)
+                await Task.WhenAny(wakeSignal.WaitAsync(version, cancellationToken), _completion.Task).Unwrap();
         }
 
         await _completion.Task;
     }
 
-    /// <summary>Abandons the in-flight events. They remain in the spool.</summary>
-    public void Dispose() => _producer.Dispose();
-
-    private async Task WaitAsync(CancellationToken cancellationToken)
-    {
-        var signaled = _wakeSignal.Reader.WaitToReadAsync(cancellationToken).AsTask();
-        if (await Task.WhenAny(signaled, _completion.Task) == _completion.Task)
-            return;
-        await signaled;
-        _wakeSignal.Reader.TryRead(out _);
-    }
-
-    private async Task SendAsync(PendingEvent pending, CancellationToken cancellationToken)
+    private async Task SendAsync(
+        IProducer<string, byte[]> producer,
+        PendingEvent pending,
+        CancellationToken cancellationToken
+    )
     {
         // Brokers reject a record whose timestamp is more than an hour in the future (message.timestamp.after.max.ms,
         // since Kafka 4.0). An event that was sealed while the clock was wrong would block all later events until that
         // time.
-        var now = _time.GetUtcNow();
+        var now = time.GetUtcNow();
         var message = new Message<string, byte[]>
         {
             Key = pending.Key,
@@ -113,12 +87,12 @@ internal sealed class ProducerSession : IDisposable
         {
             try
             {
-                _producer.Produce(_topic, message, report => OnDeliveryReport(pending, report));
+                producer.Produce(topic, message, report => OnDeliveryReport(pending, report));
                 return;
             }
             catch (ProduceException<string, byte[]> exception) when (exception.Error.Code == ErrorCode.Local_QueueFull)
             {
-                await Task.Delay(QueueFullDelay, _time, cancellationToken);
+                await Task.Delay(QueueFullDelay, time, cancellationToken);
             }
         }
     }
@@ -143,12 +117,12 @@ internal sealed class ProducerSession : IDisposable
             return;
         }
 
-        _spool.Confirm(pending.Sequence, report.Partition.Value, report.Offset.Value);
-        _metrics.RecordConfirmed(_time.GetUtcNow() - pending.Time);
-        if (report.Partition.Value != _window.PartitionOf(pending))
+        spool.Confirm(pending.Sequence, report.Partition.Value, report.Offset.Value);
+        metrics.RecordConfirmed(time.GetUtcNow() - pending.Time);
+        if (report.Partition.Value != window.PartitionOf(pending))
             _completion.TrySetResult();
-        else if (_window.Acknowledge(pending))
-            _wakeSignal.Writer.TryWrite(true);
+        else if (window.Acknowledge(pending))
+            wakeSignal.Raise();
     }
 
     private void Fail(Error error) => _completion.TrySetException(new KafkaException(error));
