@@ -13,7 +13,7 @@ internal sealed class SharedFlush : IDisposable
     // No wait for this mutex is cancelable. The events are already appended and will be sent, so their callers must
     // receive the result.
     private readonly SemaphoreSlim _fileMutex = new(1, 1);
-    private TaskCompletionSource? _nextFlush;
+    private Task? _nextFlush;
     private long _lastAppended;
     private long _lastFlushed;
     private ExceptionDispatchInfo? _failure;
@@ -28,17 +28,10 @@ internal sealed class SharedFlush : IDisposable
     /// </summary>
     public Task FlushThroughAsync(long batch, Action flush)
     {
-        TaskCompletionSource completion;
         lock (_sync)
-        {
-            if (Volatile.Read(ref _lastFlushed) >= batch)
-                return Task.CompletedTask;
-            if (_nextFlush is not null)
-                return _nextFlush.Task;
-            _nextFlush = completion = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        }
-
-        return FlushForGroupAsync(completion, flush);
+            return Volatile.Read(ref _lastFlushed) >= batch
+                ? Task.CompletedTask
+                : _nextFlush ??= FlushForGroupAsync(flush);
     }
 
     /// <summary>Runs an action that writes all appended batches to a new file, while no flush is in progress.</summary>
@@ -60,22 +53,7 @@ internal sealed class SharedFlush : IDisposable
     public void Dispose() => _fileMutex.Dispose();
 
     /// <summary>Flushes for this caller and for all that arrive before the flush starts.</summary>
-    private async Task FlushForGroupAsync(TaskCompletionSource completion, Action flush)
-    {
-        try
-        {
-            await FlushExclusiveAsync(flush);
-            completion.SetResult();
-        }
-        catch (Exception exception)
-        {
-            completion.SetException(exception);
-        }
-
-        await completion.Task;
-    }
-
-    private async Task FlushExclusiveAsync(Action flush)
+    private async Task FlushForGroupAsync(Action flush)
     {
         // Let the work that is already queued in the thread pool append first. In a burst, it then shares this flush.
         await Task.Yield();
