@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 
@@ -73,6 +72,5 @@ public sealed record SignedCheckpoint(string? Content, string? Signature, string
             [PublicKeyEntry] = PublicKey,
         };
 
-    private static string? Entry(KubeObject configMap, string name) =>
-        configMap.At("data", name) is { ValueKind: JsonValueKind.String } value ? value.GetString() : null;
+    private static string? Entry(KubeObject configMap, string name) => configMap.At("data")?.Text(name);
 }

@@ -38,14 +38,9 @@ public static class BusServices
     /// <summary>Adds <see cref="IEventPublisher"/> and the background service that sends its events to Kafka.</summary>
     public static IServiceCollection AddEventPublisher(this IServiceCollection services, PublisherName name)
     {
-        services.AddSingleton(provider => new KafkaEventPublisher(
-            GetOptions(provider),
-            name,
-            provider.GetRequiredService<TimeProvider>(),
-            provider.GetRequiredService<BusMetrics>(),
-            provider.GetRequiredService<ILoggerFactory>(),
-            provider.GetService<BusConnection>()
-        ));
+        services.AddSingleton(provider =>
+            ActivatorUtilities.CreateInstance<KafkaEventPublisher>(provider, GetOptions(provider), name)
+        );
         services.AddSingleton<IEventPublisher>(provider => provider.GetRequiredService<KafkaEventPublisher>());
         return services.AddHostedService(provider => provider.GetRequiredService<KafkaEventPublisher>());
     }
@@ -63,15 +58,11 @@ public static class BusServices
         {
             var options = provider.GetRequiredService<IOptions<PumpOptions>>().Value;
             options.GroupInstanceId ??= provider.GetService<KafkaEventPublisher>()?.Head.Producer;
-            return new EventPump(
+            return ActivatorUtilities.CreateInstance<EventPump>(
+                provider,
                 GetOptions(provider),
                 options,
-                handler(provider),
-                provider.GetRequiredService<TimeProvider>(),
-                provider.GetRequiredService<BusMetrics>(),
-                provider.GetRequiredService<ILogger<EventPump>>(),
-                provider.GetService<WorkerAssignment>(),
-                provider.GetService<BusConnection>()
+                handler(provider)
             );
         });
     }

@@ -1,5 +1,4 @@
-using System.Text;
-using System.Text.Json;
+using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
@@ -34,12 +33,14 @@ public static class EventClusterAccess
         CancellationToken cancellationToken
     )
     {
-        var key = new ObjectKey(ResourceType.Secrets, @namespace, user);
+        var secret = await kubernetes.GetAsync(
+            new ObjectKey(ResourceType.Secrets, @namespace, user),
+            cancellationToken
+        );
         if (
-            await kubernetes.GetAsync(key, cancellationToken) is not { } secret
-            || Read(secret, "ca.crt") is not { } trust
-            || Read(secret, "user.crt") is not { } certificate
-            || Read(secret, "user.key") is not { } privateKey
+            SecretText.Read(secret, "ca.crt") is not { Length: > 0 } trust
+            || SecretText.Read(secret, "user.crt") is not { Length: > 0 } certificate
+            || SecretText.Read(secret, "user.key") is not { Length: > 0 } privateKey
         )
             return null;
         var properties = new Dictionary<string, string>(StringComparer.Ordinal)
@@ -51,10 +52,4 @@ public static class EventClusterAccess
         };
         return new BusEndpoint(EventCluster.BootstrapServersIn(@namespace), properties);
     }
-
-    private static string? Read(KubeObject secret, string key) =>
-        secret.At("data", key) is { ValueKind: JsonValueKind.String } value
-        && value.GetBytesFromBase64() is { Length: > 0 } bytes
-            ? Encoding.UTF8.GetString(bytes)
-            : null;
 }

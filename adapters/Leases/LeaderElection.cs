@@ -80,11 +80,8 @@ public sealed class LeaderElection
     public Task SignalAsync(string leaseName, Func<bool> condition, CancellationToken cancellationToken) =>
         CreateElector(leaseName).ReserveAsync(_identity, condition, cancellationToken);
 
-    private LeaderElector CreateElector(string leaseName)
-    {
-        var client = new LeaseClient(_api, KeyOf(leaseName), _options.AttemptTimeout, _time, _logger);
-        return new LeaderElector(client, _identity, _options, _time, _logger);
-    }
+    private LeaderElector CreateElector(string leaseName) =>
+        new(_api, KeyOf(leaseName), _identity, _options, _time, _logger);
 
     private IEnumerable<Measurement<int>> Measure() =>
         _electors.Select(elector => new Measurement<int>(

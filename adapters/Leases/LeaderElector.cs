@@ -1,4 +1,6 @@
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Adapters.Leases;
@@ -8,31 +10,19 @@ namespace GitOpsKafka.Adapters.Leases;
 /// local monotonic clock, so the clocks of the nodes need not agree. The properties are thread-safe; call only one
 /// method at a time.
 /// </summary>
-public sealed class LeaderElector
+public sealed class LeaderElector(
+    IKubernetesApi api,
+    ObjectKey key,
+    string identity,
+    LeaderElectionOptions options,
+    TimeProvider time,
+    ILogger logger
+)
 {
-    private readonly LeaseClient _client;
-    private readonly string _identity;
-    private readonly LeaderElectionOptions _options;
-    private readonly TimeProvider _time;
-    private readonly ILogger _logger;
+    private readonly LeaseClient _client = new(api, key, options.AttemptTimeout, time, logger);
     private volatile Renewal? _renewal;
     private volatile bool _hasSeenOtherLeader;
     private bool _hasLed;
-
-    internal LeaderElector(
-        LeaseClient client,
-        string identity,
-        LeaderElectionOptions options,
-        TimeProvider time,
-        ILogger logger
-    )
-    {
-        _client = client;
-        _identity = identity;
-        _options = options;
-        _time = time;
-        _logger = logger;
-    }
 
     /// <summary>Whether this process holds the Lease and has renewed it in time.</summary>
     public bool IsLeader => _renewal is { } renewal && TimeLeft(renewal) > TimeSpan.Zero;
@@ -51,19 +41,19 @@ public sealed class LeaderElector
     public async Task RunTermAsync(Func<LeaderTerm, CancellationToken, Task> lead, CancellationToken cancellationToken)
     {
         var term = await AcquireAsync(cancellationToken);
-        _logger.LeaseAcquired(_client.Key, _identity, term.Epoch);
-        using var work = new LeaderWork(token => lead(term, token), _time);
+        logger.LeaseAcquired(key, identity, term.Epoch);
+        using var work = new LeaderWork(token => lead(term, token), time);
         try
         {
             while (_renewal is { } renewal)
             {
                 if (await work.RunForAsync(() => TimeLeft(renewal)))
-                    _logger.LeaseExpired(_client.Key);
-                await Task.Delay(_options.RetryPeriod, _time, cancellationToken);
+                    logger.LeaseExpired(key);
+                await Task.Delay(options.RetryPeriod, time, cancellationToken);
                 await _client.TryAsync(token => RenewAsync(term, token), cancellationToken);
             }
 
-            _logger.LeaseLost(_client.Key, term.Epoch);
+            logger.LeaseLost(key, term.Epoch);
         }
         finally
         {
@@ -82,7 +72,7 @@ public sealed class LeaderElector
         {
             if (isNeeded())
                 await _client.TryAsync(WriteAsync, cancellationToken);
-            await Task.Delay(_options.RetryPeriod, _time, cancellationToken);
+            await Task.Delay(options.RetryPeriod, time, cancellationToken);
         }
 
         async Task WriteAsync(CancellationToken token)
@@ -90,8 +80,8 @@ public sealed class LeaderElector
             var lease = await _client.ReadOrCreateAsync(token);
             var desired =
                 lease.Holder == sharedHolder
-                    ? lease.Renew(_options.LeaseDuration, _time.GetUtcNow())
-                    : lease.Acquire(sharedHolder, _options.LeaseDuration, _time.GetUtcNow());
+                    ? lease.Renew(options.LeaseDuration, time.GetUtcNow())
+                    : lease.Acquire(sharedHolder, options.LeaseDuration, time.GetUtcNow());
             await _client.WriteAsync(desired, token);
         }
     }
@@ -105,7 +95,7 @@ public sealed class LeaderElector
             await _client.TryAsync(ContendAsync, cancellationToken);
             if (_renewal is { } renewal)
                 return renewal.Term;
-            await Task.Delay(_options.RetryPeriod, _time, cancellationToken);
+            await Task.Delay(options.RetryPeriod, time, cancellationToken);
         }
 
         async Task ContendAsync(CancellationToken token)
@@ -113,21 +103,21 @@ public sealed class LeaderElector
             var lease = await _client.ReadOrCreateAsync(token);
             var isNewHolder = lease.Holder != observed?.Holder;
             if (lease.ResourceVersion != observed?.ResourceVersion)
-                observedAt = _time.GetTimestamp();
+                observedAt = time.GetTimestamp();
             observed = lease;
 
             // Before this process has led, a holder with its name is its predecessor, which has terminated.
-            var isFree = lease.Holder.Length == 0 || (lease.Holder == _identity && !_hasLed);
-            if (!isFree && _time.GetElapsedTime(observedAt) < lease.Duration)
+            var isFree = lease.Holder.Length == 0 || (lease.Holder == identity && !_hasLed);
+            if (!isFree && time.GetElapsedTime(observedAt) < lease.Duration)
             {
                 _hasSeenOtherLeader = true;
                 if (isNewHolder)
-                    _logger.LeaseHeldElsewhere(_client.Key, lease.Holder);
+                    logger.LeaseHeldElsewhere(key, lease.Holder);
                 return;
             }
 
-            var sentAt = _time.GetTimestamp();
-            var desired = lease.Acquire(_identity, _options.LeaseDuration, _time.GetUtcNow());
+            var sentAt = time.GetTimestamp();
+            var desired = lease.Acquire(identity, options.LeaseDuration, time.GetUtcNow());
             _renewal = new Renewal((await _client.WriteAsync(desired, token)).Term, sentAt);
             _hasLed = true;
         }
@@ -142,8 +132,8 @@ public sealed class LeaderElector
             return;
         }
 
-        var sentAt = _time.GetTimestamp();
-        await _client.WriteAsync(lease.Renew(_options.LeaseDuration, _time.GetUtcNow()), cancellationToken);
+        var sentAt = time.GetTimestamp();
+        await _client.WriteAsync(lease.Renew(options.LeaseDuration, time.GetUtcNow()), cancellationToken);
         _renewal = new Renewal(term, sentAt);
     }
 
@@ -167,17 +157,17 @@ public sealed class LeaderElector
     private async Task ReleaseAsync(LeaderTerm term, CancellationToken cancellationToken)
     {
         if (await ReadOwnAsync(term, cancellationToken) is { } lease)
-            await _client.WriteAsync(lease.Release(_time.GetUtcNow()), cancellationToken);
+            await _client.WriteAsync(lease.Release(time.GetUtcNow()), cancellationToken);
     }
 
     /// <returns>Null if the term has ended.</returns>
     private async Task<Lease?> ReadOwnAsync(LeaderTerm term, CancellationToken cancellationToken)
     {
         var lease = await _client.ReadAsync(cancellationToken);
-        return lease is not null && lease.Holder == _identity && lease.Term == term ? lease : null;
+        return lease is not null && lease.Holder == identity && lease.Term == term ? lease : null;
     }
 
-    private TimeSpan TimeLeft(Renewal renewal) => _options.RenewDeadline - _time.GetElapsedTime(renewal.SentAt);
+    private TimeSpan TimeLeft(Renewal renewal) => options.RenewDeadline - time.GetElapsedTime(renewal.SentAt);
 
     /// <param name="SentAt">The timestamp before the write. Other processes cannot have seen it earlier.</param>
     private sealed record Renewal(LeaderTerm Term, long SentAt);

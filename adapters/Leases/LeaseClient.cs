@@ -20,8 +20,6 @@ internal sealed class LeaseClient(
 
     private string? _lastProblem;
 
-    public ObjectKey Key => key;
-
     /// <summary>Runs requests within the timeout of one attempt, and logs a repeated failure only once.</summary>
     /// <returns>False if a request failed, or lost a race with another process.</returns>
     public async Task<bool> TryAsync(Func<CancellationToken, Task> attempt, CancellationToken cancellationToken)
