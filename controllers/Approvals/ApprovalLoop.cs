@@ -3,7 +3,6 @@ using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
@@ -38,20 +37,9 @@ internal sealed class ApprovalLoop(UncachedObserver observer, ApprovalReporter r
         if (DeletionDelays.HasStarted(live))
             block = DeletionDelays.WithDeadline(block, live);
         var reported = ReportedBlock.Of(live)!;
-        try
-        {
-            var condition = Conditions.Blocked(reported, block, live.Generation, status.Now);
-            if (block != reported.Reason)
-                await status.WriteBlockOrConflictAsync(
-                    live,
-                    new(condition, Removals.Of(live), needed),
-                    cancellationToken
-                );
-        }
-        catch (KubernetesApiException outdated) when (outdated.IsConflict)
-        {
-            return LoopResult.Retry;
-        }
+        var condition = Conditions.Blocked(reported, block, live.Generation, status.Now);
+        if (block != reported.Reason)
+            await status.WriteBlockOrConflictAsync(live, new(condition, Removals.Of(live), needed), cancellationToken);
 
         await reporter.UpdateRecordAsync(live, cancellationToken);
         return LoopResult.After(RefreshInterval);

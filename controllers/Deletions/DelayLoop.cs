@@ -3,7 +3,6 @@ using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
@@ -70,14 +69,7 @@ internal sealed class DelayLoop(
             return false;
         var condition = Conditions.Blocked(Removals.BlockOf(live), block, live.Generation, status.Now);
         var removal = await delays.RecordOfAsync(live, condition, isDelayed: true, cancellationToken);
-        try
-        {
-            await status.WriteBlockOrConflictAsync(live, new(condition, removal, null), cancellationToken);
-            return true;
-        }
-        catch (KubernetesApiException failure) when (failure.IsConflict)
-        {
-            return false;
-        }
+        await status.WriteBlockOrConflictAsync(live, new(condition, removal, null), cancellationToken);
+        return true;
     }
 }

@@ -3,7 +3,6 @@ using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Migrations;
@@ -28,18 +27,11 @@ internal sealed class ProgressRecordLoop(OperationStore store) : ControlLoop
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
         var record = KafkaOperation.Read(item.Live)!;
-        try
-        {
-            await new TrackedOperation(store, record).FinishAsync(
-                OperationPhase.Unconfirmed,
-                $"the work continues, and the status of {record.Resource} reports it from now on",
-                cancellationToken
-            );
-            return LoopResult.Done;
-        }
-        catch (KubernetesApiException outdated) when (outdated.IsConflict)
-        {
-            return LoopResult.Retry;
-        }
+        await new TrackedOperation(store, record).FinishAsync(
+            OperationPhase.Unconfirmed,
+            $"the work continues, and the status of {record.Resource} reports it from now on",
+            cancellationToken
+        );
+        return LoopResult.Done;
     }
 }

@@ -39,27 +39,20 @@ internal sealed class OperationLoop(
         if (store.Now - record.Status.UpdatedAt < CheckInterval)
             return LoopResult.After(CheckInterval);
 
-        try
-        {
-            record = await store.PublishAsync(record, cancellationToken);
-            if (record.IsFinished)
-                return await ExpireAsync(record, cancellationToken);
+        record = await store.PublishAsync(record, cancellationToken);
+        if (record.IsFinished)
+            return await ExpireAsync(record, cancellationToken);
 
-            // A later release may have added the type.
-            if (OperationType.Of(record) is not { } type)
-                return LoopResult.After(CheckInterval);
-
-            var operation = new TrackedOperation(store, record);
-            if (record.ResourceUid is null)
-                await CheckRequestAsync(type, operation, item.Observed, cancellationToken);
-            else
-                await CheckResourceAsync(type, operation, item.Observed, cancellationToken);
+        // A later release may have added the type.
+        if (OperationType.Of(record) is not { } type)
             return LoopResult.After(CheckInterval);
-        }
-        catch (KubernetesApiException outdated) when (outdated.IsConflict)
-        {
-            return LoopResult.Retry;
-        }
+
+        var operation = new TrackedOperation(store, record);
+        if (record.ResourceUid is null)
+            await CheckRequestAsync(type, operation, item.Observed, cancellationToken);
+        else
+            await CheckResourceAsync(type, operation, item.Observed, cancellationToken);
+        return LoopResult.After(CheckInterval);
     }
 
     private async Task CheckRequestAsync(

@@ -38,7 +38,10 @@ internal abstract class ControlLoop
     /// <param name="trigger">Starts a reconciliation of the selected objects that match. Thread-safe.</param>
     public virtual void Subscribe(Action<Predicate<KubeObject>> trigger) { }
 
-    /// <summary>Reconciles one object. The queue logs an exception and retries with backoff.</summary>
+    /// <summary>
+    /// Reconciles one object. After an exception, the queue retries with backoff. It logs every exception except a
+    /// conflict, which is the normal result of a conditional write.
+    /// </summary>
     /// <param name="cancellationToken">Canceled only when the process stops.</param>
     public abstract Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken);
 

@@ -53,6 +53,10 @@ internal sealed class LoopInvoker(
             if (!result.IsRetry)
                 _failures.Clear(item.Live);
         }
+        catch (KubernetesApiException outdated) when (outdated.IsConflict)
+        {
+            // Another writer was faster, or the cache is behind. The retry starts from the newer state.
+        }
         catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
         {
             Report(item.Live, failure);

@@ -4,7 +4,6 @@ using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Clusters.Automation;
@@ -24,35 +23,6 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
         && (ReadableClusters.Read(live).IsEnabled(feature) || OwnRequests(live, observed).Any());
 
     public sealed override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await RequestNextAsync(item, cancellationToken);
-        }
-        catch (KubernetesApiException outdated) when (outdated.IsConflict)
-        {
-            // A record is newer than the cache.
-            return LoopResult.Retry;
-        }
-    }
-
-    public override Task ReleaseAsync(WorkItem item)
-    {
-        context.Statuses.Remove(item.Live.Uid);
-        return Task.CompletedTask;
-    }
-
-    /// <summary>Observes a cluster that has the feature. It can be called twice in immediate succession.</summary>
-    /// <returns>Null if nothing needs to be done.</returns>
-    protected abstract Task<Advice?> AdviseAsync(WorkItem item, CancellationToken cancellationToken);
-
-    /// <summary>Returns whether a request of this loop is no longer wanted. The feature may be disabled.</summary>
-    protected abstract bool MustWithdraw(WorkItem item, PendingRequest request);
-
-    /// <summary>Whether a request need not wait for the earlier ones, and is the same kind of work as they are.</summary>
-    protected virtual bool RunsConcurrently => false;
-
-    private async Task<LoopResult> RequestNextAsync(WorkItem item, CancellationToken cancellationToken)
     {
         context.Results.Update(item.Live, item.Observed);
         foreach (var request in OwnRequests(item.Live, item.Observed))
@@ -88,6 +58,22 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
         context.Statuses.Update(item.Live, status => status.WithNext(feature, null).WithRequest(advice.Value, action!));
         return LoopResult.Done;
     }
+
+    public override Task ReleaseAsync(WorkItem item)
+    {
+        context.Statuses.Remove(item.Live.Uid);
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Observes a cluster that has the feature. It can be called twice in immediate succession.</summary>
+    /// <returns>Null if nothing needs to be done.</returns>
+    protected abstract Task<Advice?> AdviseAsync(WorkItem item, CancellationToken cancellationToken);
+
+    /// <summary>Returns whether a request of this loop is no longer wanted. The feature may be disabled.</summary>
+    protected abstract bool MustWithdraw(WorkItem item, PendingRequest request);
+
+    /// <summary>Whether a request need not wait for the earlier ones, and is the same kind of work as they are.</summary>
+    protected virtual bool RunsConcurrently => false;
 
     private async Task<Advice?> FindNextAsync(WorkItem item, ObservedState cached, CancellationToken cancellationToken)
     {

@@ -4,7 +4,6 @@ using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Clusters.Operations;
@@ -35,21 +34,14 @@ internal sealed class ClusterOperationLoop(
             return LoopResult.Done;
         var needsUpdate = ClusterOperations.NeedUpdate(live, cached);
         var unfinished = ResourceOperations.Of(live, cached).Where(record => !record.IsFinished).ToList();
-        try
+        if (needsUpdate && !work.IsRunning(item.Resource))
         {
-            if (needsUpdate && !work.IsRunning(item.Resource))
-            {
-                await UpdateAsync(live, cancellationToken);
-            }
-            else
-            {
-                foreach (var record in unfinished)
-                    await new TrackedOperation(store, record).ReportProgressAsync(live, cancellationToken);
-            }
+            await UpdateAsync(live, cancellationToken);
         }
-        catch (KubernetesApiException outdated) when (outdated.IsConflict)
+        else
         {
-            return LoopResult.Retry;
+            foreach (var record in unfinished)
+                await new TrackedOperation(store, record).ReportProgressAsync(live, cancellationToken);
         }
 
         return needsUpdate || unfinished.Count > 0 ? LoopResult.After(CheckInterval) : LoopResult.Done;

@@ -64,22 +64,15 @@ internal sealed class HandledRequestLoop(IKubernetesApi kubernetes, OperationSto
         if (ListRequests(live, item.Observed) is not { } requests)
             return LoopResult.After(ConnectCheckInterval);
 
-        try
+        foreach (var request in requests)
         {
-            foreach (var request in requests)
-            {
-                var record = new KafkaOperation { Spec = SpecOf(request, live), Status = FindResult(request, live)! };
-                if (await kubernetes.GetAsync(record.Key, cancellationToken) is null)
-                    await new TrackedOperation(store, record).SaveAsync(record.Status, cancellationToken);
-            }
+            var record = new KafkaOperation { Spec = SpecOf(request, live), Status = FindResult(request, live)! };
+            if (await kubernetes.GetAsync(record.Key, cancellationToken) is null)
+                await new TrackedOperation(store, record).SaveAsync(record.Status, cancellationToken);
+        }
 
-            await status.WriteOrConflictAsync(live, WithoutRequests(live), cancellationToken);
-            return LoopResult.Done;
-        }
-        catch (KubernetesApiException outdated) when (outdated.IsConflict)
-        {
-            return LoopResult.Retry;
-        }
+        await status.WriteOrConflictAsync(live, WithoutRequests(live), cancellationToken);
+        return LoopResult.Done;
     }
 
     private static List<HandledOffsetRequest> ReadOffsets(KubeObject? live) =>

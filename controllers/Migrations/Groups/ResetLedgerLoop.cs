@@ -50,22 +50,15 @@ internal sealed class ResetLedgerLoop(IKubernetesApi kubernetes, WatchCaches cac
         if (GroupResets.FindClusterId(ledger.Cluster, item.Observed) is not { } clusterId)
             return LoopResult.After(ClusterCheckInterval);
 
-        try
+        foreach (var entry in ledger.Entries)
         {
-            foreach (var entry in ledger.Entries)
+            var record = new KafkaOperation
             {
-                var record = new KafkaOperation
-                {
-                    Spec = SpecOf(ledger, entry.Id, clusterId, item.Observed),
-                    Status = entry.ToStatus(),
-                };
-                if (!await TryStoreAsync(record, cancellationToken))
-                    return LoopResult.Retry;
-            }
-        }
-        catch (KubernetesApiException outdated) when (outdated.IsConflict)
-        {
-            return LoopResult.Retry;
+                Spec = SpecOf(ledger, entry.Id, clusterId, item.Observed),
+                Status = entry.ToStatus(),
+            };
+            if (!await TryStoreAsync(record, cancellationToken))
+                return LoopResult.Retry;
         }
 
         // A deletion has no precondition on the version, and the cache may lack the last entry of a previous worker.

@@ -4,7 +4,6 @@ using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Migrations.Users;
@@ -28,14 +27,7 @@ internal sealed class UserHistoryLoop(OperationStore store) : ControlLoop
             History = record.Status.State ?? "{}",
             Status = record.Status with { State = null },
         };
-        try
-        {
-            await store.WriteAsync(migrated, cancellationToken);
-            return LoopResult.Done;
-        }
-        catch (KubernetesApiException outdated) when (outdated.IsConflict)
-        {
-            return LoopResult.Retry;
-        }
+        await store.WriteAsync(migrated, cancellationToken);
+        return LoopResult.Done;
     }
 }

@@ -1,8 +1,10 @@
+using System.Net;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
 
@@ -125,6 +127,20 @@ public sealed class WorkQueueTests
                 StringComparison.Ordinal
             );
             Assert.Equal(6, loop.Measure("retries"));
+        });
+    }
+
+    [Fact]
+    public void Conflict_is_retried_without_a_warning()
+    {
+        var loop = new QueueFixture(Topics);
+        loop.Reconcile = _ => throw new KubernetesApiException(HttpStatusCode.Conflict, "Conflict", "modified");
+        loop.Run(["a"], async () =>
+        {
+            await loop.Platform.WaitAsync(2);
+
+            Assert.Equal(["a@0", "a@1"], loop.Calls);
+            Assert.Empty(loop.Warnings.Lines.Concat(loop.Errors.Lines));
         });
     }
 
