@@ -14,7 +14,8 @@ namespace GitOpsKafka.Simulation.Connect;
 /// Simulates one group of Connect workers. Every connector has one task, which has the same state as the connector.
 /// Thread-safe.
 /// </summary>
-public sealed class SimulatedConnect : IConnectApi
+/// <param name="hasReadyPod">Returns whether a worker of the group runs.</param>
+public sealed class SimulatedConnect(ResourceKey key, Func<bool> hasReadyPod) : IConnectApi
 {
     private static readonly ConnectorPlugin FileSource = new()
     {
@@ -23,14 +24,10 @@ public sealed class SimulatedConnect : IConnectApi
     };
 
     private readonly Lock _lock = new();
-    private readonly ResourceKey _key;
-    private readonly Func<bool> _isUp;
     private ImmutableSortedDictionary<string, ConnectorView> _connectors = ImmutableSortedDictionary.Create<
         string,
         ConnectorView
     >(StringComparer.Ordinal);
-
-    internal SimulatedConnect(ResourceKey key, Func<bool> isUp) => (_key, _isUp) = (key, isUp);
 
     /// <summary>Whether requests to restart failed connectors and tasks fail.</summary>
     public bool FailsRestarts { get; set; }
@@ -59,7 +56,7 @@ public sealed class SimulatedConnect : IConnectApi
     /// <inheritdoc cref="SimulatedConnects.ListsPlugins"/>
     internal bool ListsPlugins { get; init; } = true;
 
-    internal bool IsUp => !IsUnreachable && _isUp();
+    internal bool IsUp => !IsUnreachable && hasReadyPod();
 
     public Task ProbeAsync(CancellationToken cancellationToken) => DescribeConnectorsAsync(cancellationToken);
 
@@ -208,7 +205,7 @@ public sealed class SimulatedConnect : IConnectApi
     private Task<T> RespondAsync<T>(Func<T> call)
     {
         if (!IsUp)
-            return Task.FromException<T>(TransientFailure($"the workers of {_key} did not respond: no pod is ready"));
+            return Task.FromException<T>(TransientFailure($"the workers of {key} did not respond: no pod is ready"));
         lock (_lock)
             return SimulatedCalls.Execute(call, CancellationToken.None);
     }

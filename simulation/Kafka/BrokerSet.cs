@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Simulation.Kafka;
 
@@ -21,6 +22,13 @@ internal sealed class BrokerSet(TimeSpan catchUpTime)
     public UnresponsiveNodes Unresponsive { get; } = new();
 
     public bool IsUp(int id) => _up.ContainsKey(id);
+
+    public bool IsResponsive(int id) => IsUp(id) && !Unresponsive.Contains(id);
+
+    /// <summary>Returns the ID of a broker that can serve a request.</summary>
+    /// <exception cref="ServerApiException">The broker is down or does not respond.</exception>
+    public int RequireResponsive(int id) =>
+        IsResponsive(id) ? id : throw new ServerApiException(isRejection: false, $"broker {id} did not respond");
 
     /// <summary>Marks a broker as up. Returns false if it was already up.</summary>
     public bool TryAdd(KafkaNode node, DateTimeOffset now)

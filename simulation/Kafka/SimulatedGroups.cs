@@ -73,8 +73,8 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
         var live = brokers.Live;
         var listed = _groups
             .Values.Where(group => selection.Matches(group.Id))
-            .Where(group => IsResponsive(live[group.Id.Sum(character => character) % live.Length].Id));
-        var unresponsive = live.FirstOrDefault(broker => !IsResponsive(broker.Id));
+            .Where(group => brokers.IsResponsive(live[group.Id.Sum(character => character) % live.Length].Id));
+        var unresponsive = live.FirstOrDefault(broker => !brokers.IsResponsive(broker.Id));
         return new ConsumerGroupsView(
             [
                 .. listed
@@ -121,8 +121,6 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
             new Observed<IReadOnlyDictionary<PartitionId, long>>.Known(offsets.ToDictionary())
         );
 
-    private bool IsResponsive(int broker) => brokers.IsUp(broker) && !brokers.Unresponsive.Contains(broker);
-
     private ConsumerGroupView ViewOf(SimulatedGroup group, DateTimeOffset now)
     {
         var partitions = group
@@ -160,7 +158,7 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
             if (topics.FindPartition(id) is not { } partition)
                 continue;
             results[id] =
-                partition.View.Leader is { } leader && IsResponsive(leader)
+                partition.View.Leader is { } leader && brokers.IsResponsive(leader)
                     ? new Observed<T>.Known(read(id))
                     : new Observed<T>.Unknown($"list the offsets of {id}: it has no leader");
         }

@@ -75,26 +75,7 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         WriteAsync(() => cluster.Topics.Delete(name), cancellationToken);
 
     public Task<ClusterSettingsView> DescribeBrokerConfigsAsync(CancellationToken cancellationToken) =>
-        ReadAsync(
-            () =>
-            {
-                var live = cluster.Brokers.Live;
-                return
-                    live.FirstOrDefault(broker => cluster.Brokers.Unresponsive.Contains(broker.Id)) is { } unresponsive
-                    ? throw new ServerApiException(
-                        isRejection: false,
-                        $"broker {unresponsive.Id} of {cluster.Key} did not respond"
-                    )
-                    : new ClusterSettingsView(
-                        cluster.Id,
-                        live.ToImmutableSortedDictionary(
-                            broker => broker.Id,
-                            broker => cluster.Settings.ForBroker(broker.Id)
-                        )
-                    );
-            },
-            cancellationToken
-        );
+        ReadAsync(SettingsView, cancellationToken);
 
     public Task AlterBrokerConfigAsync(
         int? broker,
@@ -127,16 +108,7 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
     }
 
     public Task ReloadCertificatesAsync(int broker, string listener, CancellationToken cancellationToken) =>
-        WriteAsync(
-            () =>
-                cluster.Brokers.IsUp(broker) && !cluster.Brokers.Unresponsive.Contains(broker)
-                    ? true
-                    : throw new ServerApiException(
-                        isRejection: false,
-                        $"broker {broker} of {cluster.Key} is unreachable"
-                    ),
-            cancellationToken
-        );
+        WriteAsync(() => cluster.Brokers.RequireResponsive(broker), cancellationToken);
 
     public Task<ImmutableArray<ReassignmentView>> ListReassignmentsAsync(CancellationToken cancellationToken) =>
         ReadAsync(() => cluster.Placement.Moving, cancellationToken);
@@ -167,19 +139,7 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
     ) => ReadAsync(() => cluster.Placement.LogDirs, cancellationToken);
 
     public Task<QuorumView> DescribeQuorumAsync(CancellationToken cancellationToken) =>
-        ReadAsync(
-            () =>
-                ObserveQuorum() switch
-                {
-                    Observed<QuorumView>.Known known => known.Value,
-                    Observed<QuorumView>.Unknown unknown => throw new ServerApiException(
-                        isRejection: false,
-                        unknown.Reason
-                    ),
-                    _ => throw new UnreachableException(),
-                },
-            cancellationToken
-        );
+        ReadAsync(DescribeQuorum, cancellationToken);
 
     public Task AddVoterAsync(
         string clusterId,
@@ -401,6 +361,14 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
             ? new Observed<QuorumView>.Unknown("a broker in ZooKeeper mode does not describe the quorum")
             : cluster.Quorum.Describe(cluster.Brokers.Live, cluster.Now);
 
+    private QuorumView DescribeQuorum() =>
+        ObserveQuorum() switch
+        {
+            Observed<QuorumView>.Known known => known.Value,
+            Observed<QuorumView>.Unknown unknown => throw new ServerApiException(isRejection: false, unknown.Reason),
+            _ => throw new UnreachableException(),
+        };
+
     private KafkaView ClusterView()
     {
         var live = cluster.Brokers.Live;
@@ -409,6 +377,12 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
             cluster.Quorum.IsLost ? null : live[0].Id,
             [.. live.Select(broker => new BrokerView(broker.Id, broker.Host, 9092, broker.Rack))]
         );
+    }
+
+    private ClusterSettingsView SettingsView()
+    {
+        var brokers = cluster.Brokers.Live.Select(broker => cluster.Brokers.RequireResponsive(broker.Id));
+        return new(cluster.Id, brokers.ToImmutableSortedDictionary(id => id, cluster.Settings.ForBroker));
     }
 
     private NextRecord CountRecords(PartitionId partition, OffsetRange range)

@@ -67,9 +67,7 @@ internal sealed class SimulatedPlacement(
 
     public ImmutableArray<PartitionError> MoveToLogDirs(int broker, IReadOnlyDictionary<PartitionId, string> paths)
     {
-        if (!brokers.IsUp(broker) || brokers.Unresponsive.Contains(broker))
-            throw new ServerApiException(isRejection: false, $"broker {broker} does not respond");
-        var directories = UpdatedLogDirs(broker);
+        var directories = UpdatedLogDirs(brokers.RequireResponsive(broker));
         return
         [
             .. paths
