@@ -9,36 +9,28 @@ namespace GitOpsKafka.Simulation.Nodes;
 /// Binds PVCs immediately and expands their volumes after a delay, like a storage driver with online expansion. Not
 /// thread-safe.
 /// </summary>
-internal sealed class VolumeController(SimulatedKubernetes api, Kubelet kubelet, TimeProvider clock, NodeTiming timing)
+internal sealed class VolumeController(SimulatedKubernetes api, Kubelet kubelet, TimeProvider clock)
 {
     /// <summary>The default StorageClass of every simulated cluster. It allows volume expansion.</summary>
     public const string StandardClass = "standard";
+
+    private static readonly TimeSpan ExpansionTime = TimeSpan.FromSeconds(5);
 
     private readonly Dictionary<string, DateTimeOffset> _expansionDueAt = new(StringComparer.Ordinal);
 
     /// <summary>The time at which the next expansion completes; null if none is in progress.</summary>
     public DateTimeOffset? NextDue => _expansionDueAt.Count == 0 ? null : _expansionDueAt.Values.Min();
 
-    public void CreateDefaultStorageClass() =>
-        api.Verbs.Create(
-            KubeObject.Of(
-                ResourceType.StorageClasses,
-                new JsonObject
-                {
-                    ["apiVersion"] = ResourceType.StorageClasses.ApiVersion,
-                    ["kind"] = ResourceType.StorageClasses.Kind,
-                    ["metadata"] = new JsonObject
-                    {
-                        ["name"] = StandardClass,
-                        ["annotations"] = new JsonObject { ["storageclass.kubernetes.io/is-default-class"] = "true" },
-                    },
-                    ["provisioner"] = "simulated",
-                    ["allowVolumeExpansion"] = true,
-                }
-            ),
-            SimulatedUser.Controllers,
-            "kubectl"
+    public void CreateDefaultStorageClass()
+    {
+        var annotations = new JsonObject { ["storageclass.kubernetes.io/is-default-class"] = "true" };
+        var json = ResourceType.StorageClasses.NewObject(
+            new JsonObject { ["name"] = StandardClass, ["annotations"] = annotations }
         );
+        json["provisioner"] = "simulated";
+        json["allowVolumeExpansion"] = true;
+        api.Verbs.Create(KubeObject.Of(ResourceType.StorageClasses, json), SimulatedUser.Controllers, "kubectl");
+    }
 
     public void Reconcile()
     {
@@ -65,7 +57,7 @@ internal sealed class VolumeController(SimulatedKubernetes api, Kubelet kubelet,
 
     private void StartExpansion(KubeObject pvc)
     {
-        _expansionDueAt[pvc.Uid] = clock.GetUtcNow() + timing.VolumeExpansion;
+        _expansionDueAt[pvc.Uid] = clock.GetUtcNow() + ExpansionTime;
         Bind(pvc, isResizing: true);
     }
 
