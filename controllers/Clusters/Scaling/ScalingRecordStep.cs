@@ -14,7 +14,13 @@ internal sealed class ScalingRecordStep(StatusWriter status) : IClusterStep
     {
         if (run.FindEffect<ClusterEffect.MovePartitions>() is not { Scaling: { IsRecorded: false } scaling })
             return new ClusterStepResult.Continue();
-        await status.WriteRecordAsync(run.Live!, ScalingRecord.Field, _ => scaling.Record, cancellationToken);
+        // A migration may have written a record since this pass observed the cluster.
+        await status.WriteRecordAsync(
+            run.Live!,
+            ScalingRecord.Field,
+            current => scaling.Record.Merge(ScalingRecord.Of(current)),
+            cancellationToken
+        );
         return new ClusterStepResult.Replan();
     }
 }

@@ -59,13 +59,7 @@ internal sealed class ClusterRecordLoop(StatusWriter status, IKubernetesApi kube
             _ => null,
         };
         var current = ScalingRecord.Of(live);
-        if (former is null || current is null)
-            return former ?? current;
-        return new()
-        {
-            Kept = [.. current.Kept.Intersect(former.Kept)],
-            All = [.. current.All.Union(former.All).Order()],
-        };
+        return former?.Merge(current) ?? current;
     }
 
     private static List<int>? IdsBelow(string count) =>

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Migrations.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
@@ -68,5 +69,17 @@ public sealed class ClusterRecordTests
         var record = ClusterRecordLoop.MergeScaling(world.GetLive(World.OrdersCluster))!;
 
         Assert.Equal((kept, all), (string.Join(',', record.Kept), string.Join(',', record.All)));
+    }
+
+    [Fact]
+    public void Change_keeps_the_joining_and_the_stopped_brokers_of_a_migration_that_came_first()
+    {
+        var migrated = new ScalingRecord { Kept = [0, 1], All = [0, 1, 2, 3, 100, 200] };
+        var planned = new ScalingRecord { Kept = [0, 1, 200], All = [0, 1, 100, 200] };
+
+        var record = planned.Merge(migrated);
+
+        Assert.Equal([0, 1], record.Kept);
+        Assert.Equal([0, 1, 2, 3, 100, 200], record.All);
     }
 }

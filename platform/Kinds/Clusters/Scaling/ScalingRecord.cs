@@ -16,4 +16,10 @@ public sealed record ScalingRecord
 
     /// <returns>Null if no scaling is in progress.</returns>
     public static ScalingRecord? Of(KubeObject? live) => live?.Status.Read<ScalingRecord>(Field);
+
+    /// <summary>Returns a record with the joining and the leaving brokers of both.</summary>
+    public ScalingRecord Merge(ScalingRecord? other) =>
+        other is null
+            ? this
+            : new() { Kept = [.. Kept.Intersect(other.Kept)], All = [.. All.Union(other.All).Order()] };
 }
