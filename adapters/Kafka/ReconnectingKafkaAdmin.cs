@@ -5,8 +5,8 @@ namespace GitOpsKafka.Adapters.Kafka;
 
 /// <summary>
 /// An admin client for a cluster whose certificate and addresses can change. It replaces the underlying client when
-/// they change or when the client stops responding. The previous client still completes its calls, because its pool
-/// closes a connection only after the request. Thread-safe.
+/// they change or when the client stops responding. The previous client is disposed of after its last call ends.
+/// Thread-safe.
 /// </summary>
 /// <param name="resolveEndpoint">
 /// Resolves the endpoint. A configured plaintext endpoint is resolved again only after a failure.
@@ -21,16 +21,16 @@ internal sealed class ReconnectingKafkaAdmin(
 ) : DelegatingKafkaAdmin, IDisposable
 {
     private readonly SemaphoreSlim _gate = new(1);
-    private IKafkaAdmin? _client;
+    private KafkaLease? _lease;
     private KafkaEndpoint? _endpoint;
     private long _resolvedAt;
     private long _lastUsedAt;
     private volatile bool _hasFailed;
-    private volatile IKafkaAdmin? _brokenClient;
+    private volatile KafkaLease? _brokenLease;
 
     public void Dispose()
     {
-        DisposeClient();
+        _lease?.Retire();
         _gate.Dispose();
     }
 
@@ -39,7 +39,7 @@ internal sealed class ReconnectingKafkaAdmin(
     public void Invalidate(bool reconnect)
     {
         if (reconnect)
-            _brokenClient = _client;
+            _brokenLease = _lease;
         _hasFailed = true;
     }
 
@@ -53,10 +53,10 @@ internal sealed class ReconnectingKafkaAdmin(
             return;
         try
         {
-            if (_client is null || time.GetElapsedTime(_lastUsedAt) < idleTimeout)
+            if (_lease is null || time.GetElapsedTime(_lastUsedAt) < idleTimeout)
                 return;
-            DisposeClient();
-            _client = null;
+            _lease.Retire();
+            _lease = null;
         }
         finally
         {
@@ -70,34 +70,39 @@ internal sealed class ReconnectingKafkaAdmin(
         CancellationToken cancellationToken
     )
     {
-        var client = await GetClientAsync(cancellationToken);
+        var lease = await AcquireAsync(cancellationToken);
         try
         {
-            return await invoke(client);
+            return await invoke(lease.Admin);
         }
         catch (ServerApiException failure) when (!failure.IsRejection)
         {
             // The client certificate or the CAs may have been rotated, so the next call resolves the endpoint again.
             _hasFailed = true;
             if (failure.InnerException is TimeoutException)
-                _brokenClient = client;
+                _brokenLease = lease;
             throw;
+        }
+        finally
+        {
+            lease.Release();
         }
     }
 
-    private async Task<IKafkaAdmin> GetClientAsync(CancellationToken cancellationToken)
+    private async Task<KafkaLease> AcquireAsync(CancellationToken cancellationToken)
     {
         await _gate.WaitAsync(cancellationToken);
         try
         {
             if (
-                _client is null
+                _lease is null
                 || _hasFailed
                 || (_endpoint is { CanChange: true } && time.GetElapsedTime(_resolvedAt) >= refreshInterval)
             )
                 await RefreshAsync(cancellationToken);
+            _lease!.Acquire();
             _lastUsedAt = time.GetTimestamp();
-            return _client!;
+            return _lease;
         }
         finally
         {
@@ -109,12 +114,10 @@ internal sealed class ReconnectingKafkaAdmin(
     {
         var endpoint = await resolveEndpoint(cancellationToken);
         (_resolvedAt, _hasFailed) = (time.GetTimestamp(), false);
-        if (_client is not null && endpoint == _endpoint && _client != _brokenClient)
+        if (_lease is not null && endpoint == _endpoint && _lease != _brokenLease)
             return;
-        var next = connect(endpoint);
-        DisposeClient();
-        (_client, _endpoint) = (next, endpoint);
+        var next = new KafkaLease(connect(endpoint));
+        _lease?.Retire();
+        (_lease, _endpoint) = (next, endpoint);
     }
-
-    private void DisposeClient() => (_client as IDisposable)?.Dispose();
 }

@@ -61,6 +61,7 @@ public sealed class ReconnectingKafkaAdminTests : IDisposable
         _time.Advance(Interval);
         await CallAsync();
 
+        Assert.Equal([false, false], _clients.Select(client => client.IsDisposed));
         _clients[0].Gate!.SetResult();
         await pendingCall;
 

@@ -49,17 +49,6 @@ public sealed class BrokerPoolTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Disposed_pool_completes_requests_and_keeps_no_connection()
-    {
-        _pool.Dispose();
-
-        await ReadAsync();
-        await ReadAsync();
-
-        Assert.Equal(2, _broker.ConnectionCount);
-    }
-
-    [Fact]
     public async Task Busy_connection_is_replaced_after_its_lifetime()
     {
         for (var request = 0; request < 4; request++)
