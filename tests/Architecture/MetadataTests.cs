@@ -36,7 +36,7 @@ public sealed partial class MetadataTests
         // The pod reads them.
         .. Keys("advertised rack"),
         // They say what one pod runs with, and end with that pod.
-        .. Keys("config-hash version"),
+        .. Keys("config-hash internal-principals version"),
         // They stay with a volume, which can outlast its cluster and the records of its operations.
         .. Keys("cluster-id retained-config"),
         // They change in the same write as a generated object, and keep what the spec no longer has or never had.

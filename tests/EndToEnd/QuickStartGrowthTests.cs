@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using k8s;
@@ -121,11 +121,7 @@ public sealed class QuickStartGrowthTests(ITestOutputHelper output)
     private static async Task<bool> AreNodesUpgradedAsync(EmptyCluster cluster)
     {
         var pods = (await cluster.Kubernetes.CoreV1.ListNamespacedPodAsync(Namespace)).Items;
-        // The previous release gave its pods a longer grace period.
-        return pods.Count(pod =>
-                pod.Metadata.Labels?.ContainsKey(MetadataKeys.Role) == true
-                && pod.Spec.TerminationGracePeriodSeconds == 60
-            ) == 2;
+        return pods.Count(pod => pod.Metadata.Annotations?.ContainsKey(NodeAnnotations.Isolation) == true) == 2;
     }
 
     /// <returns>The manifests of that release's quick start.</returns>

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Confluent.Kafka;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
@@ -321,9 +322,8 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
     private static async Task<bool> AreNodesUpgradedAsync(EmptyCluster cluster)
     {
         var sets = (await cluster.Kubernetes.AppsV1.ListNamespacedStatefulSetAsync(Namespace)).Items;
-        // The previous release gave its pods a longer grace period.
         var upgraded = (await ListKafkaPodsAsync(cluster)).Where(pod =>
-            pod.Spec.TerminationGracePeriodSeconds == 60
+            pod.GetAnnotation(NodeAnnotations.Isolation) is not null
             && sets.Any(set => set.Status.UpdateRevision == pod.GetLabel("controller-revision-hash"))
         );
         return upgraded.Count() == sets.Sum(set => set.Spec.Replicas);

@@ -496,7 +496,7 @@ public sealed record KafkaClusterStatus
     [Description("The change of internalTls or authorization. Absent if none is in progress.")]
     public SecurityStatus? Security { get; init; }
 
-    [Description("The phase of spec.isolateInternalPrincipals. It is Isolated once all nodes use the isolated names.")]
+    [Description("The phase of spec.isolateInternalPrincipals. Absent if the internal principals are isolated.")]
     public IsolationPhase? InternalPrincipals { get; init; }
 
     [Description("The migration from ZooKeeper to KRaft, or its rollback. Absent if neither is in progress.")]

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
@@ -41,6 +42,9 @@ public sealed record PodView(
 
     /// <summary>Null if the node has started since its last crash, or if its volumes did not explain that crash.</summary>
     public VolumeReport? VolumeReport { get; private init; }
+
+    /// <inheritdoc cref="PrincipalIsolation.Parse"/>
+    internal IsolationPhase? Isolation { get; private init; }
 
     /// <summary>The time to shut down in a restart by the worker; null if a user has set the pod's own time.</summary>
     public long? RestartGraceSeconds { get; private init; }
@@ -231,6 +235,7 @@ public sealed record PodView(
                     ? PodRenderer.RestartGraceSeconds
                     : null,
             IdOffset = IdOffsetOf(pod),
+            Isolation = PrincipalIsolation.Parse(pod.Annotation(NodeAnnotations.Isolation)),
             HasCrashed = KafkaPodState.LastTerminationOf(pod) is not null,
             VolumeReport =
                 pod.IsConditionTrue("Ready") || KafkaPodState.HasStarted(pod)

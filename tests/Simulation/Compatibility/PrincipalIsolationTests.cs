@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Simulation.Operations;
 using GitOpsKafka.Tests.Support.Generated.Platform;
@@ -33,25 +32,23 @@ public sealed class PrincipalIsolationTests
             var refused = await cluster.PlanAsync(Spec("", OAuthListener));
             Assert.Contains(refused.Rejections, text => text.Contains("set spec.isolateInternalPrincipals to true"));
 
-            var started = new List<IsolationPhase?>();
+            var started = new List<string?>();
             cluster.Kubernetes.Store.Subscribe(change =>
             {
                 if (change.Type == WatchEventType.Added && change.Object.Key.Type == ResourceType.Pods)
-                    started.Add(
-                        Principals.PhaseOf(MountedVolume.PropertiesOf(change.Object, cluster.Kubernetes.Store)!)
-                    );
+                    started.Add(change.Object.Annotation(NodeAnnotations.Isolation));
             });
             await cluster.ApplyAsync(Spec("isolateInternalPrincipals: true,", ""));
 
             Assert.Equal(
                 [
-                    .. Enumerable.Repeat<IsolationPhase?>(IsolationPhase.Isolating, 4),
-                    .. Enumerable.Repeat<IsolationPhase?>(IsolationPhase.Isolated, 4),
+                    .. Enumerable.Repeat(nameof(IsolationPhase.Isolating), 4),
+                    .. Enumerable.Repeat(nameof(IsolationPhase.Isolated), 4),
                 ],
                 started
             );
             await cluster.ApplyAsync(Spec("", OAuthListener));
-            Assert.Equal("Isolated", cluster.Live.At("status", "internalPrincipals")?.GetString());
+            Assert.Null(cluster.Live.At("status", "internalPrincipals"));
             Assert.Contains("\nsuper.users=User: gitopskafka-node;User: gitopskafka-operator\n", Properties(cluster));
             Assert.Empty(platform.Violations);
             return true;

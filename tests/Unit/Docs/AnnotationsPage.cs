@@ -162,6 +162,11 @@ internal static class AnnotationsPage
             "On a trust Secret, the time at which a CA was last added. On a Secret with node certificates, "
                 + "the time at which the trusted cluster CAs last changed.",
         ],
+        [
+            "gitopskafka.io/internal-principals",
+            "Kafka pod",
+            "How far the node has [isolated](../guides/listeners.md#super-users) the internal principals.",
+        ],
         ["gitopskafka.io/cluster-id", "PVC of a controller", "The ID of a cluster that has migrated from ZooKeeper."],
         [
             "gitopskafka.io/migration",

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -99,7 +98,7 @@ public static class ClusterCertificates
                     .Where(pod => !role.Ordinals.Contains(pod.Ordinal))
                     .Select(pod => pod.Name),
             ],
-            MayTrustWholeChain = PrincipalIsolation.MayHaveNodesOfEarlierRelease(role.Identity.Cluster, observed),
+            MayTrustWholeChain = PodView.FindByRole(role, observed).Any(pod => pod.Isolation is null),
             RequiresRestartToReload = role.Identity.Cluster.Spec.InternalTls && role.IsVoter,
             Listeners = role
                 .ClientListeners.Where(listener => listener.OwnCertificate is not null)

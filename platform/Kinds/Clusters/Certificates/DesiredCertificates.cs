@@ -56,8 +56,8 @@ public sealed record CertificateGroup(string StatefulSet, ImmutableArray<NodeNam
     public bool HasUnobservableCertificates { get; init; }
 
     /// <summary>
-    /// Whether a node may not have restarted since the upgrade to 0.3.0, so that it may have started with a truststore
-    /// that had the CAs above the cluster CA.
+    /// Whether a node has not restarted since the upgrade to 0.3.0, so that it may have started with a truststore that
+    /// had the CAs above the cluster CA.
     /// </summary>
     internal bool MayTrustWholeChain { get; init; }
 }

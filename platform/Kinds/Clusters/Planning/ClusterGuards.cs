@@ -72,7 +72,7 @@ internal static class ClusterGuards
         ObservedState observed
     )
     {
-        if (previous is null || !PrincipalIsolation.IsUnfinished(cluster, previous, observed))
+        if (previous is null || PrincipalIsolation.FindUnfinishedPhase(cluster, observed) is null)
             return null;
         var added = PrincipalIsolation
             .OAuthListenersOf(cluster)

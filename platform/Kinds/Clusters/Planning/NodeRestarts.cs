@@ -158,5 +158,6 @@ internal static class NodeRestarts
         delta.Path.Contains(NodeAnnotations.Version, StringComparison.Ordinal)
             ? $"version {delta.Before?.GetString()} → {delta.After?.GetString()}"
         : delta.Path.Contains(NodeAnnotations.ConfigHash, StringComparison.Ordinal) ? "spec.config"
+        : delta.Path.Contains(NodeAnnotations.Isolation, StringComparison.Ordinal) ? "the internal principals"
         : delta.Path["spec.template.".Length..];
 }

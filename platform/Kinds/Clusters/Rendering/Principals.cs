@@ -62,17 +62,6 @@ internal static class Principals
             : setting;
     }
 
-    /// <summary>Returns the phase of a <c>server.properties</c>, or null if it has no authorizer.</summary>
-    public static IsolationPhase? PhaseOf(string properties)
-    {
-        // The internal principals are the first super users.
-        if (Has($"\nsuper.users=User:{Node};"))
-            return Has($"/{IsolatedNode}/") ? IsolationPhase.Isolating : IsolationPhase.Shared;
-        return Has($"\nsuper.users=User:{IsolatedNode};") ? IsolationPhase.Isolated : null;
-
-        bool Has(string text) => properties.Contains(text, StringComparison.Ordinal);
-    }
-
     /// <summary>Returns whether the nodes have an authorizer only so that the <see cref="OpenAcls"/> can be created.</summary>
     public static bool AllowsEveryone(NodeRoleView role) => role.IsVoter && IsStartingAuthorizer(role.Identity);
 

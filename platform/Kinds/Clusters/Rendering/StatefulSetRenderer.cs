@@ -46,6 +46,8 @@ internal static class StatefulSetRenderer
             [NodeAnnotations.Version] = role.Identity.Cluster.Spec.Version,
             [NodeAnnotations.ConfigHash] = ConfigHash(role),
         };
+        if (!role.IsZooKeeper)
+            annotations[NodeAnnotations.Isolation] = role.Identity.Cluster.Layout.Isolation.ToString();
         return new V1ObjectMeta { Labels = role.Labels(), Annotations = annotations };
     }
 

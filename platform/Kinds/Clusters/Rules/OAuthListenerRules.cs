@@ -155,7 +155,7 @@ internal static class OAuthListenerRules
 
     private static IEnumerable<Finding> CheckIsolation(KafkaCluster old, KafkaCluster cluster, RuleInput input) =>
         from entry in ListenerRules.ListenersOf(cluster, UsesOAuth)
-        where old.Status?.InternalPrincipals < IsolationPhase.Isolated && cluster.Spec.Authorization is not null
+        where old.Status?.InternalPrincipals is not null && cluster.Spec.Authorization is not null
         where !PrincipalIsolation.OAuthListenersOf(old).Contains(entry.Listener.Name, StringComparer.Ordinal)
         select Finding.Forbidden(
             SettingsPath(entry),

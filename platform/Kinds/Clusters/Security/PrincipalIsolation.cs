@@ -1,17 +1,16 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
-using static GitOpsKafka.Platform.Kinds.Clusters.Security.IsolationPhase;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
 
 /// <summary>
-/// Derives the <see cref="IsolationPhase"/> of a cluster. Its ConfigMaps have the current phase, and the configuration
-/// hashes of its pods show whether all nodes run that phase. Brokers forward requests to the controllers with the
-/// sender's principal, so no node may be more than one phase ahead of another. See decision 0063. Pure.
+/// Derives the <see cref="IsolationPhase"/> of a cluster from its pods and pod templates. Brokers forward requests to
+/// the controllers with the sender's principal, so no node may be more than one phase ahead of another. See decision
+/// 0063. Pure.
 /// </summary>
 internal static class PrincipalIsolation
 {
@@ -22,87 +21,45 @@ internal static class PrincipalIsolation
     public static IsolationPhase DesiredPhase(KafkaCluster cluster, ObservedState observed)
     {
         // Principals have no meaning without an authorizer.
-        if (cluster.Spec.Authorization is null || Reported(cluster, observed) == Isolated)
-            return Isolated;
-        // The status keeps an edited or deleted ConfigMap from undoing a phase.
-        var current = new[] { Configured(cluster, observed), Reported(cluster, observed) }.Max() ?? Isolated;
-        if (current == Isolated || !HasNodes(cluster, observed))
-            return Isolated;
-        if (current == Shared && cluster.Spec.IsolateInternalPrincipals != true)
-            return Shared;
-        return HasOtherNodes(cluster, current, observed) ? current : current + 1;
+        if (cluster.Spec.Authorization is null || LivePhases(cluster, observed) is not { Count: > 0 } live)
+            return IsolationPhase.Isolated;
+        if (live.Max() is not { } current)
+            return WasCreatedIsolated(cluster, observed) ? IsolationPhase.Isolated : IsolationPhase.Shared;
+        if (live.Exists(phase => phase != current))
+            return current;
+        if (current != IsolationPhase.Shared)
+            return IsolationPhase.Isolated;
+        return cluster.Spec.IsolateInternalPrincipals == true ? IsolationPhase.Isolating : IsolationPhase.Shared;
     }
 
-    /// <summary>
-    /// Returns the phase for the status, which never decreases. It is <see cref="Isolated"/> only once all nodes run that
-    /// phase, and null if no phase is known.
-    /// </summary>
-    /// <param name="live">The live cluster.</param>
-    public static IsolationPhase? FindReached(KafkaCluster live, ObservedState observed)
-    {
-        var reported = Reported(live, observed);
-        if (reported == Isolated)
-            return Isolated;
-        if (Configured(live, observed) is { } configured and not Isolated)
-            return reported > configured ? reported : configured;
-        return HasNodes(live, observed) && !HasOtherNodes(ClusterLayout.AddPoolsTo(live, observed), Isolated, observed)
-            ? Isolated
-            : reported;
-    }
-
-    /// <summary>Returns whether a shared name may be a super user on any node.</summary>
-    /// <param name="cluster">The desired cluster with its layout.</param>
-    public static bool IsUnfinished(KafkaCluster cluster, KafkaCluster previous, ObservedState observed) =>
-        cluster.Layout.Isolation != Isolated
-        || (
-            cluster.Spec.Authorization is not null
-            && previous.Spec.Authorization is not null
-            && HasNodes(previous, observed)
-            && FindReached(previous, observed) != Isolated
-        );
-
-    /// <summary>
-    /// Returns whether a node may not have restarted since the upgrade to 0.3.0, which changed every configuration hash.
-    /// </summary>
+    /// <summary>Returns the phase of a cluster in which a shared name is still a super user, and otherwise null.</summary>
     /// <param name="cluster">The cluster with its layout.</param>
-    public static bool MayHaveNodesOfEarlierRelease(KafkaCluster cluster, ObservedState observed) =>
-        Reported(cluster, observed) != Isolated
-        && HasNodes(cluster, observed)
-        && HasOtherNodes(cluster, cluster.Layout.Isolation, observed);
+    public static IsolationPhase? FindUnfinishedPhase(KafkaCluster cluster, ObservedState observed)
+    {
+        if (cluster.Layout.Isolation != IsolationPhase.Isolated)
+            return cluster.Layout.Isolation;
+        return
+            cluster.Spec.Authorization is not null && LivePhases(cluster, observed).Contains(IsolationPhase.Isolating)
+            ? IsolationPhase.Isolating
+            : null;
+    }
 
     public static IEnumerable<string> OAuthListenersOf(KafkaCluster cluster) =>
         from listener in cluster.Spec.Listeners
         where listener?.Authentication?.Type == ListenerAuthenticationType.OAuth
         select listener.Name;
 
-    private static IsolationPhase? Reported(KafkaCluster cluster, ObservedState observed) =>
-        cluster.FindLiveStatusIn(observed)?.InternalPrincipals;
+    /// <summary>Returns the phase of a pod or a pod template; null if it is from a release before 0.3.0.</summary>
+    public static IsolationPhase? Parse(string? annotation) =>
+        Enum.TryParse<IsolationPhase>(annotation, out var phase) ? phase : null;
 
-    /// <summary>Returns the highest phase of the live files; null if none has an authorizer.</summary>
-    private static IsolationPhase? Configured(KafkaCluster cluster, ObservedState observed) =>
-        NodeObjectsOf(cluster, ResourceType.ConfigMaps, observed)
-            .Max(live => Principals.PhaseOf(live.At("data")?.Text(ConfigMapRenderer.PropertiesFile) ?? ""));
-
-    private static bool HasNodes(KafkaCluster cluster, ObservedState observed) => LiveHashes(cluster, observed).Any();
-
-    /// <summary>Returns whether a pod or a pod template differs from the configuration of the cluster in a phase.</summary>
-    private static bool HasOtherNodes(KafkaCluster cluster, IsolationPhase phase, ObservedState observed)
-    {
-        var identity = new ClusterIdentity(cluster with { Layout = cluster.Layout with { Isolation = phase } }, "")
-        {
-            InterBrokerProtocol = cluster.FindLiveStatusIn(observed)?.MetadataVersion,
-        };
-        var rendered = identity.Roles.Select(StatefulSetRenderer.ConfigHash);
-        return LiveHashes(cluster, observed).Except(rendered, StringComparer.Ordinal).Any();
-    }
-
-    private static IEnumerable<string> LiveHashes(KafkaCluster cluster, ObservedState observed)
+    private static List<IsolationPhase?> LivePhases(KafkaCluster cluster, ObservedState observed)
     {
         var templates = NodeObjectsOf(cluster, ResourceType.StatefulSets, observed)
-            .Select(live => live.At("spec", "template", "metadata", "annotations")?.Text(NodeAnnotations.ConfigHash));
+            .Select(live => live.At("spec", "template", "metadata", "annotations")?.Text(NodeAnnotations.Isolation));
         var pods = NodeObjectsOf(cluster, ResourceType.Pods, observed)
-            .Select(pod => pod.Annotation(NodeAnnotations.ConfigHash));
-        return templates.Concat(pods).OfType<string>();
+            .Select(pod => pod.Annotation(NodeAnnotations.Isolation));
+        return [.. templates.Concat(pods).Select(Parse)];
     }
 
     private static IEnumerable<KubeObject> NodeObjectsOf(
@@ -114,4 +71,15 @@ internal static class PrincipalIsolation
         where live.Label(MetadataKeys.Cluster) == cluster.Metadata.Name
         where live.Label(MetadataKeys.Role) is "broker" or "controller" or Quorums.CombinedNodes.Label
         select live;
+
+    /// <summary>The live file decides, because the change that is being planned may edit the field.</summary>
+    private static bool WasCreatedIsolated(KafkaCluster cluster, ObservedState observed)
+    {
+        var configMap = observed.Objects.ContainsKey(ResourceType.ConfigMaps)
+            ? SettingFiles.BrokerConfigMap(cluster, observed)
+            : null;
+        return configMap?.At("data")?.Text(ConfigMapRenderer.PropertiesFile) is { } properties
+            ? properties.Contains($"/{Principals.IsolatedNode}/", StringComparison.Ordinal)
+            : cluster.Spec.IsolateInternalPrincipals == true;
+    }
 }

@@ -100,7 +100,7 @@ public static class ClusterStatus
             Security = SecurityRecord.Of(cluster) is { } security
                 ? new SecurityStatus { Phase = security.Phase, Since = security.Since }
                 : null,
-            InternalPrincipals = PrincipalIsolation.FindReached(identity.Cluster, observed),
+            InternalPrincipals = PrincipalIsolation.FindUnfinishedPhase(identity.Cluster, observed),
             Migration = identity.Migration is { IsOver: false } migration
                 ? new MigrationStatus { Phase = migration.Phase, Since = migration.Since }
                 : null,

@@ -47,7 +47,7 @@ public sealed class PrivilegedNameTests
             await _fixture.WriteSecretAsync("orders-brokers-certs", ("cluster-ca.crt", corrected));
             await Users.PatchAsync(
                 pod.Key,
-                """{"metadata": {"annotations": {"gitopskafka.io/config-hash": "earlier"} } }"""
+                """{"metadata": {"annotations": {"gitopskafka.io/internal-principals": ""} } }"""
             );
             await AssertAsync(Node, isRejected: true);
 

@@ -66,7 +66,11 @@ internal sealed class UserFixture
                 )
             );
             await SetBootstrapAddressAsync("orders-bootstrap:9093");
-            await _platform.ApplyAsync(Brokers());
+            var brokers = Brokers().ToNode();
+            brokers["spec"]!["template"]!["metadata"]!["annotations"] = Patch(
+                """{"gitopskafka.io/internal-principals": "Isolated"}"""
+            );
+            await _platform.ApplyAsync(KubeObject.Of(ResourceType.StatefulSets, brokers));
             await _platform.WaitAsync(15);
             await test();
         });

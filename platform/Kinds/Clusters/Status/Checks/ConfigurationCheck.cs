@@ -21,10 +21,7 @@ public static class ConfigurationCheck
                 "AuthorizationNotEnforced",
                 "every client that can connect may do everything, because spec.authorization is not enforced yet"
             );
-        if (
-            cluster.Status?.InternalPrincipals < IsolationPhase.Isolated
-            && PrincipalIsolation.OAuthListenersOf(cluster).Any()
-        )
+        if (cluster.Status?.InternalPrincipals is not null && PrincipalIsolation.OAuthListenersOf(cluster).Any())
             return CheckResult.Unhealthy(
                 Type,
                 "InternalPrincipalsNotIsolated",
