@@ -54,7 +54,8 @@ internal sealed class ConnectRejections(IKubernetesApi kubernetes, TimeProvider 
         }
 
         var workers = await kubernetes.GetAsync(ConnectRenderer.StatefulSetKeyOf(key), cancellationToken);
-        var isStatusBehind = connect.Status is { } status && status.ObservedGeneration != live.Generation;
+        var isStatusBehind =
+            connect.Status is { ObservedGeneration: > 0 } status && status.ObservedGeneration != live.Generation;
         return isStatusBehind || !ConnectStatus.AreRolledOut(connect, workers);
     }
 

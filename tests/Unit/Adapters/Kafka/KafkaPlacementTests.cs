@@ -19,8 +19,7 @@ public sealed class KafkaPlacementTests
             {
                 18 => Versions,
                 // Metadata version 8: broker 1 at 127.0.0.1 is the controller of cluster "c", which has no topics.
-                3 =>
-                    $"00000000 00000000 00000001 00000001 {Loopback} {port:x8} ffff 0001 63 00000001 00000000",
+                3 => $"00000000 00000000 00000001 00000001 {Loopback} {port:x8} ffff 0001 63 00000001 00000000",
                 _ => "00000000 00 00000000 0000 01 00",
             });
         port = broker.View.Port;
