@@ -28,9 +28,6 @@ public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResou
     public IEnumerable<Resource> InAllNamespaces(string kind) =>
         SnapshotOf(kind).Values.Select(Read).OfType<Resource>();
 
-    public IEnumerable<T> OfKind<T>(string @namespace)
-        where T : Resource => OfKind(typeof(T).Name, @namespace).Cast<T>();
-
     public IEnumerable<Resource> OfKind(string kind, string @namespace)
     {
         var snapshot = SnapshotOf(kind);

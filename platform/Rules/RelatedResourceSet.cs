@@ -33,9 +33,6 @@ public sealed class RelatedResourceSet : IRelatedResources
 
     public IEnumerable<Resource> InAllNamespaces(string kind) => _byKind[kind];
 
-    public IEnumerable<T> OfKind<T>(string @namespace)
-        where T : Resource => OfKind(typeof(T).Name, @namespace).Cast<T>();
-
     public IEnumerable<Resource> OfKind(string kind, string @namespace) => _byNamespace[(kind, @namespace)];
 
     public IEnumerable<T> FindByIndex<T>(ResourceIndex<T> index, string @namespace, string key)
