@@ -99,9 +99,9 @@ internal static class ClusterRisks
 
     private static IEnumerable<string> FindLostAccess(KafkaClusterSpec previous, KafkaClusterSpec spec)
     {
-        foreach (var old in ListenersOf(previous))
+        foreach (var old in previous.EffectiveListeners)
         {
-            var listener = ListenersOf(spec).FirstOrDefault(other => other.Name == old.Name);
+            var listener = spec.EffectiveListeners.FirstOrDefault(other => other.Name == old.Name);
             if (listener is null)
                 yield return $"the removal of listener {old.Name}";
             else if (ListenerRisks.FindLostAccess(old, listener) is { } cause)
@@ -122,7 +122,4 @@ internal static class ClusterRisks
         )
             yield return "the enforcement of the ACLs, if it still awaits its approval";
     }
-
-    private static IReadOnlyList<Listener> ListenersOf(KafkaClusterSpec spec) =>
-        spec.Listeners.Count == 0 ? [Listener.Plain] : spec.Listeners;
 }

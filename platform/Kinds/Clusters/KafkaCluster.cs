@@ -219,6 +219,8 @@ public sealed record KafkaClusterSpec
 
     [MaxLength(16), Description("Temporary exceptions from validation rules for this cluster.")]
     public IReadOnlyList<RuleException> Exceptions { get; init; } = [];
+
+    internal IReadOnlyList<Listener> EffectiveListeners => Listeners is { Count: > 0 } ? Listeners : [Listener.Plain];
 }
 
 /// <summary>Configures the nodes that have one role, such as the brokers.</summary>

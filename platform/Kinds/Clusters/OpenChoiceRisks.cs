@@ -35,8 +35,8 @@ internal static class OpenChoiceRisks
         if (previous.Authorization is not null && spec.Authorization is null)
             yield return "the end of authorization";
 
-        List<Listener> oldListeners = [.. previous.Listeners.DefaultIfEmpty(Listener.Plain)];
-        foreach (var listener in spec.Listeners.DefaultIfEmpty(Listener.Plain))
+        List<Listener> oldListeners = [.. previous.EffectiveListeners];
+        foreach (var listener in spec.EffectiveListeners)
         {
             var old = oldListeners.Find(other => other.Name == listener.Name);
             if (!listener.Tls && (old?.Tls ?? oldListeners.TrueForAll(other => other.Tls)))

@@ -66,11 +66,7 @@ internal sealed class ClusterIdentity
     public string Namespace => Cluster.Metadata.Namespace;
 
     public ImmutableArray<ListenerView> Listeners =>
-        [
-            .. (Cluster.Spec.Listeners is { Count: > 0 } listeners ? listeners : [Listener.Plain]).Select(
-                listener => new ListenerView(this, listener)
-            ),
-        ];
+        [.. Cluster.Spec.EffectiveListeners.Select(listener => new ListenerView(this, listener))];
 
     /// <summary>The DNS name of the Service <see cref="BootstrapName"/>.</summary>
     public string BootstrapHost => $"{BootstrapName}.{Namespace}.svc";

@@ -18,7 +18,7 @@ internal static class AuthorizationRules
             "If all clients are anonymous, ACLs cannot grant permissions to individual users.",
             cluster =>
                 cluster.Spec.Authorization is not null
-                && Listeners(cluster).All(listener => listener?.Authentication is null),
+                && cluster.Spec.EffectiveListeners.All(listener => listener?.Authentication is null),
             new CelConstraint(
                 "spec.authorization",
                 $"{HasNoAuthorizer} || has(self.spec.listeners) && "
@@ -95,14 +95,11 @@ internal static class AuthorizationRules
     public static IEnumerable<(FieldPath Path, string Item)> SuperUsersOf(KafkaCluster cluster) =>
         Path.Field("superUsers").Items(cluster.Spec.Authorization?.SuperUsers);
 
-    private static IReadOnlyList<Listener> Listeners(KafkaCluster cluster) =>
-        cluster.Spec.Listeners is { Count: > 0 } listeners ? listeners : [Listener.Plain];
-
     private static IEnumerable<Finding> CheckAnonymousListeners(KafkaCluster cluster, RuleInput input) =>
         cluster.Spec.Authorization is null
             ? []
-            : Listeners(cluster)
-                .Index()
+            : cluster
+                .Spec.EffectiveListeners.Index()
                 .Where(entry => entry.Item is { Authentication: null })
                 .Select(entry =>
                     Finding.Remark(

@@ -38,7 +38,7 @@ public static class ClientSnippets
     public static IEnumerable<ClientEndpoint> EndpointsOf(Resource cluster) =>
         cluster switch
         {
-            KafkaCluster managed => from listener in managed.Spec.Listeners.DefaultIfEmpty(Listener.Plain)
+            KafkaCluster managed => from listener in managed.Spec.EffectiveListeners
             where
                 listener.Authentication?.Type
                     is not (ListenerAuthenticationType.OAuth or ListenerAuthenticationType.Custom)

@@ -63,9 +63,8 @@ internal static class FormatChecks
     {
         if (config.Text(MetadataListener) is not { } name)
             return null;
-        var listeners = config.Cluster.Spec.Listeners is { Count: > 0 } declared ? declared : [Listener.Plain];
-        var names = listeners
-            .Select(listener => listener?.Name?.ToUpperInvariant())
+        var names = config
+            .Cluster.Spec.EffectiveListeners.Select(listener => listener?.Name?.ToUpperInvariant())
             .OfType<string>()
             .Prepend(ListenerSettings.Replication)
             .ToArray();
