@@ -8,7 +8,7 @@ namespace GitOpsKafka.Platform.Balancing;
 /// The next step in applying a move plan. It is derived from the reassignments in progress, so a worker can be killed
 /// at any point and another worker can continue. A closed hierarchy. Immutable.
 /// </summary>
-public abstract record MoveStep
+public closed record MoveStep
 {
     /// <summary>
     /// Limits a batch to a few minutes of copying at any throttle rate, so that it can be canceled and does not block
@@ -21,8 +21,6 @@ public abstract record MoveStep
     /// brokers.
     /// </summary>
     private const int MaxConcurrentMoves = 100;
-
-    private MoveStep() { }
 
     /// <param name="plan">The plan that was computed from the same view.</param>
     /// <param name="request">The request that the plan fulfills.</param>

@@ -4,10 +4,8 @@ using GitOpsKafka.Contracts;
 namespace GitOpsKafka.Platform.Canary;
 
 /// <summary>The next step that brings the canary topic to its desired state. A closed hierarchy. Immutable.</summary>
-public abstract record CanaryTopicStep
+public closed record CanaryTopicStep
 {
-    private CanaryTopicStep() { }
-
     /// <summary>The topic needs no change, or it must not change now.</summary>
     public sealed record None : CanaryTopicStep;
 

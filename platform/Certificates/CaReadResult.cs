@@ -3,10 +3,8 @@ using System.Collections.Immutable;
 namespace GitOpsKafka.Platform.Certificates;
 
 /// <summary>The result of reading a CA. A closed hierarchy. Immutable.</summary>
-public abstract record CaReadResult
+public closed record CaReadResult
 {
-    private CaReadResult() { }
-
     public sealed record Usable(CertificateAuthority Ca) : CaReadResult;
 
     /// <param name="Problems">Every problem that was found, at least one.</param>

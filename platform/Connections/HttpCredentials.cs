@@ -6,10 +6,8 @@ namespace GitOpsKafka.Platform.Connections;
 /// The source of an <c>Authorization</c> header. A closed hierarchy. Immutable. Its string form contains no
 /// credentials.
 /// </summary>
-public abstract record HttpCredentials
+public closed record HttpCredentials
 {
-    private HttpCredentials() { }
-
     public sealed override string ToString() => GetType().Name;
 
     public sealed record Basic(string User, SensitiveText Password) : HttpCredentials;

@@ -6,10 +6,8 @@ namespace GitOpsKafka.Platform.CrdSchemas;
 /// The schema of one value in a resource. A closed hierarchy that <see cref="SchemaReflection"/> builds from the C#
 /// types. Immutable.
 /// </summary>
-public abstract record SchemaNode
+public closed record SchemaNode
 {
-    private SchemaNode() { }
-
     /// <summary>An object with named fields. Other fields are not allowed.</summary>
     /// <param name="Properties">The fields in declaration order.</param>
     public sealed record Object(ImmutableArray<SchemaProperty> Properties) : SchemaNode

@@ -15,10 +15,8 @@ public sealed record AuditLogPosition(int Partition, long Offset, string Produce
 /// A difference between the audit log and what was published. The name of each case is the <c>kind</c> in the JSON
 /// report. A closed hierarchy. Immutable.
 /// </summary>
-public abstract record AuditLogFinding
+public closed record AuditLogFinding
 {
-    private AuditLogFinding() { }
-
     /// <summary>Returns a one-line description.</summary>
     public abstract string Describe();
 

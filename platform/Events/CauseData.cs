@@ -101,6 +101,5 @@ public sealed record CauseData(string Kind, Commit Commit, ImmutableArray<string
             {
                 LastChangeSha = drift.LastChangeSha,
             },
-            _ => throw new System.Diagnostics.UnreachableException(),
         };
 }

@@ -3,10 +3,8 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Events;
 
 /// <summary>The result of decoding one record. A closed hierarchy. Immutable.</summary>
-public abstract record DecodedEvent
+public closed record DecodedEvent
 {
-    private DecodedEvent() { }
-
     /// <summary>An event of a type that this release knows.</summary>
     public sealed record Known(EventEnvelope Envelope) : DecodedEvent;
 

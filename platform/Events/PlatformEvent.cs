@@ -9,10 +9,8 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Events;
 
 /// <summary>The data of one event in the audit log, without its envelope. A closed hierarchy. Immutable.</summary>
-public abstract record PlatformEvent
+public closed record PlatformEvent
 {
-    private protected PlatformEvent() { }
-
     /// <summary>The CloudEvents type, such as <c>io.gitopskafka.change.requested.v1</c>.</summary>
     public virtual string EventType => EventTypes.NameOf(GetType());
 
@@ -640,10 +638,8 @@ public abstract record PlatformEvent
 }
 
 /// <summary>An event that is about the resource in its field <c>resource</c>. Immutable.</summary>
-public abstract record ResourceEvent : PlatformEvent
+public closed record ResourceEvent : PlatformEvent
 {
-    private protected ResourceEvent() { }
-
     public abstract ResourceKey Resource { get; init; }
 
     public sealed override ResourceKey About => Resource;

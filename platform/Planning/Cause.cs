@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>The reason why a change is needed. A closed hierarchy. Immutable.</summary>
-public abstract record Cause
+public closed record Cause
 {
     private Cause(Commit commit) => Commit = commit;
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics;
 using System.Text;
 
 namespace GitOpsKafka.Platform.Rules;
@@ -58,16 +57,13 @@ public sealed record FieldPath
             FieldStep.Field field => (text.Length > 0 ? text.Append('.') : text).Append(field.Name),
             FieldStep.Index index => text.Append('[').Append(index.Position).Append(']'),
             FieldStep.Key key => text.Append('[').Append(key.Name).Append(']'),
-            _ => throw new UnreachableException(),
         };
     }
 }
 
 /// <summary>One step of a <see cref="FieldPath"/>.</summary>
-public abstract record FieldStep
+public closed record FieldStep
 {
-    private FieldStep() { }
-
     public sealed record Field(string Name) : FieldStep;
 
     public sealed record Index(int Position) : FieldStep;

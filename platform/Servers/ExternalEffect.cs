@@ -6,10 +6,8 @@ namespace GitOpsKafka.Platform.Servers;
 /// An effect that leaves an external server unchanged where a server of GitOpsKafka would be written to. The name of
 /// each case is stored in events, so it must not change. A closed hierarchy. Immutable.
 /// </summary>
-public abstract record ExternalEffect : Effect
+public closed record ExternalEffect : Effect
 {
-    private ExternalEffect() { }
-
     public sealed override RiskClass Risk => RiskClass.Safe;
 
     public sealed record KeepTopic(string Topic) : ExternalEffect, IRetainEffect

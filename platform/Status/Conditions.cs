@@ -113,7 +113,6 @@ public static class Conditions
             Health.Retrying => [("Ready", "False"), ("Reconciling", "True")],
             Health.Unknown => [("Ready", "Unknown")],
             Health.Stalled => [("Ready", "False"), ("Stalled", "True")],
-            _ => throw new System.Diagnostics.UnreachableException(),
         };
 
     /// <summary>Truncates a time to whole seconds, which is the precision of the Kubernetes API.</summary>

@@ -5,7 +5,7 @@ namespace GitOpsKafka.Platform.Status;
 /// <summary>The health of a resource in kstatus terms. A closed hierarchy. Immutable.</summary>
 /// <param name="Reason">A CamelCase reason.</param>
 /// <param name="Message">One sentence for the condition.</param>
-public abstract record Health(string Reason, string Message)
+public closed record Health(string Reason, string Message)
 {
     /// <summary>The details of the condition Reconciling; null if it has none.</summary>
     public ConditionDetails? Details { get; init; }

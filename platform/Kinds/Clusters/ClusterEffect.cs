@@ -21,10 +21,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
 /// An effect on a KafkaCluster. The name of each case is stored in events, so it must not change. A closed hierarchy.
 /// Immutable.
 /// </summary>
-public abstract record ClusterEffect : Effect
+public closed record ClusterEffect : Effect
 {
-    private ClusterEffect() { }
-
     /// <summary>Returns whether an effect is complete only if it is planned with the placement of the replicas.</summary>
     public static bool NeedsPlacement(Effect effect) =>
         effect is MovePartitions or RetireVolumes { Brokers.IsEmpty: false };
