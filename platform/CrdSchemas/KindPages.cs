@@ -39,7 +39,7 @@ internal static class KindPages
             ## Conventions
 
             - Every manifest also has `apiVersion`, `kind`, and `metadata` with `name` and `namespace`. The operator writes
-              `status`, and a manifest in Git that contains `status` is rejected.
+              `status`, and ignores a `status` in Git.
             - A **required** field must be set whenever its parent object is present. All other fields are optional.
             - An immutable field cannot be changed after the resource is created.
             - A resource with a validation error cannot be applied, and a commit that contains such a resource is rejected.

@@ -6,10 +6,6 @@ namespace GitOpsKafka.Platform.Rules.General;
 /// <summary>GEN-07 and GEN-08: which resources may be deleted.</summary>
 internal static class DeletionRules
 {
-    /// <summary>
-    /// The annotation that, when set to <c>"true"</c>, allows a resource to be deleted while other resources reference
-    /// it.
-    /// </summary>
     private const string DisableProtectionFirst = "set it to false before deleting";
 
     public static IEnumerable<Rule> All { get; } =

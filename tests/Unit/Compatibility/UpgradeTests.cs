@@ -3,11 +3,9 @@ using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
 using GitOpsKafka.Controllers.Migrations;
-using GitOpsKafka.Controllers.Migrations.Clusters;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
@@ -80,7 +78,7 @@ public sealed class UpgradeTests
     public void Unchanged_repository_is_accepted_and_plans_only_one_restart_of_each_Kafka_node(string name)
     {
         var release = new Release(name);
-        var objects = release.ReadObjects().Select(WithMigratedQuotas).ToLookup(live => live.Key.Type);
+        var objects = release.ReadObjects().ToLookup(live => live.Key.Type);
         var observed = KafkaState
             .Read(release.KafkaState)
             .AddTo(
@@ -117,12 +115,12 @@ public sealed class UpgradeTests
                 $"{change.Operation} {change.Key}"
             );
             Assert.Null(change.Blocked);
-            Assert.All(change.Effects, effect => Assert.True(
-                    effect is ClusterEffect.RestartNodes or Effect.ApplyObject { Exists: true }
-                        // That release did not record which limits Kafka had confirmed.
-                        || (name == "71dfeb77" && effect is SetClientQuota),
+            Assert.All(change.Effects, effect =>
+                Assert.True(
+                    effect is ClusterEffect.RestartNodes or Effect.ApplyObject { Exists: true },
                     effect.Describe()
-                ));
+                )
+            );
         });
         var restarts = changes.SelectMany(change => change.Effects).OfType<ClusterEffect.RestartNodes>();
         var nodes = objects[ResourceType.Pods]
@@ -245,16 +243,6 @@ public sealed class UpgradeTests
         Assert.NotEmpty(history.Buckets);
         var written = SlaHistoryConfigMap.Render(cluster, history, SlaHistoryConfigMap.WriteIdOf(stored)!, stored);
         Assert.Equal((stored.Key, Hash(stored, "data")), (written.Key, Hash(written, "data")));
-    }
-
-    private static KubeObject WithMigratedQuotas(KubeObject live)
-    {
-        if (live.Annotation("gitopskafka.io/quotas") is null)
-            return live;
-        var json = live.ToNode();
-        var quotas = ClusterRecordLoop.MergeQuotas(live);
-        json["status"]![ManagedQuotas.Field] = JsonSerializer.SerializeToNode(quotas, ResourceJson.Options);
-        return KubeObject.Of(live.Key.Type, json);
     }
 
     private static IEnumerable<ObjectKey> FindUnconvertedOrigins(ReleasePlatform platform) =>

@@ -38,6 +38,9 @@ public static class QuotaPlanning
 
     private static List<SetClientQuota> Compare(IClusterWithQuotas cluster, KubeObject? live, QuotasView? view)
     {
+        // Until its migration, the record is incomplete, and drift would look like a new quota.
+        if (live?.Annotation(MetadataKeys.Prefix + ManagedQuotas.Field) is not null)
+            return [];
         var (desired, states) = (LimitsOf(cluster.Quotas), ManagedQuotas.Of(live));
         var effects = new List<SetClientQuota>();
         foreach (var entity in desired.Keys.Union(states.Keys).OrderBy(key => key.Describe(), StringComparer.Ordinal))

@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Support.Workers;
@@ -213,7 +214,11 @@ public sealed class UserLifecycleTests
             await _fixture.ApplyAsync(World.User());
             var retention = RetainedSecrets.Retain((await _fixture.FindAsync(UserFixture.Secret))!, "checkout");
 
-            var retained = await _fixture.Api.ApplyAsync(retention, ObjectWriter.Options, default);
+            var retained = await _fixture.Api.ApplyAsync(
+                retention,
+                new ApplyOptions(MetadataKeys.FieldManager),
+                default
+            );
 
             var user = new KafkaUser
             {
