@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Contracts;
@@ -96,23 +97,7 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
         string subject,
         int version,
         CancellationToken cancellationToken
-    )
-    {
-        var operation = $"list the schemas that reference subject {subject}";
-        var path = $"{PathOf(subject, version)}/referencedby";
-        var referrers = ImmutableArray.CreateBuilder<string?>();
-        foreach (var id in await calls.ListAsync(operation, path, entry => entry.GetInt32(), cancellationToken))
-        {
-            var subjects = await calls.ListAsync(
-                operation,
-                $"schemas/ids/{id}/versions",
-                entry => entry.GetProperty("subject").GetString(),
-                cancellationToken
-            );
-            referrers.AddRange(subjects.DefaultIfEmpty());
-        }
-        return referrers.ToImmutable();
-    }
+    ) => [.. await ReadReferrersAsync(subject, version, cancellationToken).ToListAsync(cancellationToken)];
 
     /// <summary>
     /// Returns a subject that is not deleted and references a version of the subject, or null if there is none.
@@ -123,9 +108,11 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
     {
         foreach (var version in await ListVersionsAsync(subject, includeDeleted: false, cancellationToken))
         {
-            var referrers = await ListReferrersAsync(subject, version, cancellationToken);
-            if (referrers.OfType<string>().FirstOrDefault() is { } referrer)
-                return referrer;
+            await foreach (var referrer in ReadReferrersAsync(subject, version, cancellationToken))
+            {
+                if (referrer is not null)
+                    return referrer;
+            }
         }
         return null;
     }
@@ -151,6 +138,29 @@ internal sealed class RegistryQueries(RegistryCalls calls) : IRegistryQueries
         }
 
         return (spec with { References = references }, null);
+    }
+
+    /// <summary>Reads the referrers on demand, because each of many schemas takes a request.</summary>
+    /// <returns>The subjects, and null for each schema that has none.</returns>
+    private async IAsyncEnumerable<string?> ReadReferrersAsync(
+        string subject,
+        int version,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var operation = $"list the schemas that reference subject {subject}";
+        var path = $"{PathOf(subject, version)}/referencedby";
+        foreach (var id in await calls.ListAsync(operation, path, entry => entry.GetInt32(), cancellationToken))
+        {
+            var subjects = await calls.ListAsync(
+                operation,
+                $"schemas/ids/{id}/versions",
+                entry => entry.GetProperty("subject").GetString(),
+                cancellationToken
+            );
+            foreach (var referrer in subjects.DefaultIfEmpty())
+                yield return referrer;
+        }
     }
 
     private static string PathOf(string subject, int? version) =>

@@ -288,6 +288,22 @@ public sealed class RegistryClientTests : IDisposable
         }
     }
 
+    [Fact]
+    public async Task Rejected_deletion_reads_no_schema_after_the_first_referrer()
+    {
+        SetResponse("DELETE /subjects/orders-value", 422, """{"error_code":42206,"message":"References exist"}""");
+        SetVersions("[1]", all: "[1]");
+        SetResponse("GET /subjects/orders-value/versions/1/referencedby", 200, "[3,4]");
+        SetResponse("GET /schemas/ids/3/versions", 200, """[{"subject":"invoices-value","version":1}]""");
+        SetResponse("GET /schemas/ids/4/versions", 503, "Service Unavailable");
+
+        var failure = await Assert.ThrowsAsync<ServerApiException>(() =>
+            _registry.DeleteAsync("orders-value", default)
+        );
+
+        Assert.Equal("SubjectReferenced", failure.Reason);
+    }
+
     private void SetResponse(string request, int status, string body) => _fake.Responses[request] = (status, body);
 
     /// <summary>Sets the responses that list the versions of the subject.</summary>
