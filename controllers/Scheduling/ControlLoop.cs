@@ -39,8 +39,8 @@ internal abstract class ControlLoop
     public virtual void Subscribe(Action<Predicate<KubeObject>> trigger) { }
 
     /// <summary>
-    /// Reconciles one object. After an exception, the queue retries with backoff. It logs every exception except a
-    /// conflict, which is the normal result of a conditional write.
+    /// Reconciles one object. After an exception, the queue retries with backoff. It logs a conflict only if it
+    /// persists, because a conflict is the normal result of a conditional write.
     /// </summary>
     /// <param name="cancellationToken">Canceled only when the process stops.</param>
     public abstract Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken);

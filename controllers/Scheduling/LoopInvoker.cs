@@ -21,6 +21,9 @@ internal sealed class LoopInvoker(
     ILogger logger
 )
 {
+    /// <summary>With the queue's backoff, this many attempts take about 40 seconds, which no race lasts.</summary>
+    private const int MaxUnreportedConflicts = 10;
+
     /// <summary>How long a resource whose parent is unavailable keeps the next one from trying.</summary>
     private static readonly TimeSpan ParentPause = TimeSpan.FromSeconds(2);
 
@@ -50,12 +53,16 @@ internal sealed class LoopInvoker(
             var subject = ResourceKinds.Find(item.Live.Key.Type.Kind) is null ? loop.OwnerOf(item.Live) : item.Resource;
             LoopActivity.Current = subject is null ? null : new LoopActivity(loop.Settings.Activity, subject);
             result = await loop.ReconcileAsync(item, cancellationToken);
+            item.Conflicts = 0;
             if (!result.IsRetry)
                 _failures.Clear(item.Live);
         }
         catch (KubernetesApiException outdated) when (outdated.IsConflict)
         {
             // Another writer was faster, or the cache is behind. The retry starts from the newer state.
+            item.Conflicts++;
+            if (item.Conflicts > MaxUnreportedConflicts)
+                Report(item.Live, outdated);
         }
         catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
         {

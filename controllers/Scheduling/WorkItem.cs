@@ -15,6 +15,9 @@ internal sealed class WorkItem(KubeObject live)
     /// <summary>All cached objects at the start of the current reconciliation.</summary>
     public ObservedState Observed { get; set; } = ObservedState.Unknown;
 
+    /// <summary>The write conflicts since the last reconciliation that ended without an exception.</summary>
+    public int Conflicts { get; set; }
+
     public ResourceKey Resource => ResourceKinds.ResourceOf(Live.Key);
 
     /// <summary>Returns the loop's state for the object. A loop must always use the same type.</summary>

@@ -145,6 +145,25 @@ public sealed class WorkQueueTests
     }
 
     [Fact]
+    public void Conflict_that_persists_is_logged_once()
+    {
+        var loop = new QueueFixture(Topics);
+        loop.Reconcile = _ => throw new KubernetesApiException(HttpStatusCode.Conflict, "Conflict", "modified");
+        loop.Run(["a"], async () =>
+        {
+            await loop.Platform.WaitAsync(40);
+            Assert.Empty(loop.Warnings.Lines);
+
+            await loop.Platform.WaitAsync(60);
+            Assert.Contains(
+                "Failed to check KafkaTopic/streaming/a",
+                Assert.Single(loop.Warnings.Lines),
+                StringComparison.Ordinal
+            );
+        });
+    }
+
+    [Fact]
     public void Failure_that_changes_its_object_is_repeated_at_most_once_a_second()
     {
         var loop = new QueueFixture(Topics);
