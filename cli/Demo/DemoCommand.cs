@@ -96,10 +96,7 @@ internal sealed class DemoCommand(Command command, CliServices services) : IComm
             return await RunScenarioAsync(embedded, () => access, cancellationToken);
         }
 
-        var target = new KubernetesTarget(
-            _kubeconfig.Value is { } file ? services.FullPath(file) : null,
-            _context.Value
-        );
+        var target = KubernetesTarget.FromFlags(services, _kubeconfig.Value, _context.Value);
         using var kubernetes = services.Kubernetes(target);
         DemoClient.RequireRealCluster(kubernetes.Api, "runs no real brokers");
         await using var cluster = new ClusterPlatform(

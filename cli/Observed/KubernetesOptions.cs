@@ -13,11 +13,5 @@ internal sealed class KubernetesOptions(Command command, CliServices services)
     public KubernetesAccess Connect() => services.Kubernetes(Read());
 
     /// <exception cref="CommandException">The kubeconfig file does not exist.</exception>
-    public KubernetesTarget Read()
-    {
-        var path = _kubeconfig.Value is { } file ? services.FullPath(file) : null;
-        return path is null || File.Exists(path)
-            ? new KubernetesTarget(path, _context.Value)
-            : throw new CommandException($"--kubeconfig {path}: no such file");
-    }
+    public KubernetesTarget Read() => KubernetesTarget.FromFlags(services, _kubeconfig.Value, _context.Value);
 }

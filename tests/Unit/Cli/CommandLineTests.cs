@@ -116,6 +116,7 @@ public sealed class CommandLineTests : IDisposable
 
     [Theory]
     [InlineData("--kubeconfig", "get")]
+    [InlineData("--kubeconfig", "demo", "--cluster")]
     [InlineData("--heads", "audit", "verify")]
     [InlineData("--file", "audit", "list")]
     public async Task Missing_file_is_reported_with_its_option_and_path(string option, params string[] command)
