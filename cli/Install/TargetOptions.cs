@@ -3,7 +3,6 @@ using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Import;
 using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Install;
 
@@ -33,12 +32,8 @@ internal sealed class TargetOptions(Command command, CliServices services, bool 
             );
     }
 
-    /// <exception cref="CommandException">The duration is invalid.</exception>
-    public TimeSpan ReadTimeout()
-    {
-        var text = _timeout?.Value ?? DefaultTimeout;
-        return GoDuration.TryParse(text) ?? throw new CommandException($"--timeout {text}: {GoDuration.Hint}");
-    }
+    /// <exception cref="CommandException">The duration is invalid or out of range.</exception>
+    public TimeSpan ReadTimeout() => CommonOptions.ParseTimeout(_timeout?.Value ?? DefaultTimeout);
 
     public KubernetesAccess Connect() => _kubernetes.Connect();
 }

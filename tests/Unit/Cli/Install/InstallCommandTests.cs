@@ -260,6 +260,14 @@ public sealed class InstallCommandTests : InstallTestBase
         Assert.DoesNotContain("hunter2", result.ToString(), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("install --timeout 0")]
+    [InlineData("install --timeout 8d")]
+    [InlineData("bootstrap --repo https://git.example.com/platform.git --timeout 0s")]
+    [InlineData("uninstall --yes --timeout 0s")]
+    public Task Timeout_out_of_range_is_rejected_before_any_write(string commandLine) =>
+        AssertRejectedAsync(commandLine, "must be more than 0s and at most 7d");
+
     [Fact]
     public async Task Export_prints_the_objects_that_an_installation_applies()
     {
