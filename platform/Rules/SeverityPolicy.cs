@@ -99,7 +99,7 @@ internal static class SeverityPolicy
             );
     }
 
-    /// <summary>Returns the exceptions with their indexes in <c>spec.exceptions</c>.</summary>
+    /// <summary>Returns the exceptions with their paths in <c>spec.exceptions</c>.</summary>
     public static IEnumerable<(FieldPath Path, RuleException Exception)> ExceptionsOf(Resource resource)
     {
         var exceptions = (ResourceKinds.Of(resource) as IProfiledKind)?.ExceptionsOf(resource);

@@ -56,6 +56,7 @@ internal static class AclRisks
     }
 
     /// <summary>Returns whether an ACL that allows the first operation also allows the second one.</summary>
+    /// <remarks>Source: <c>StandardAuthorizerData.findResult</c> in Kafka.</remarks>
     public static bool Implies(AclOperation allowed, AclOperation operation) =>
         allowed switch
         {

@@ -130,7 +130,7 @@ internal static class ListenerRules
         )
         select Finding.Forbidden(entry.Path.Field("authentication"), NeedsTls);
 
-    /// <summary>Returns the non-null listeners with their indexes.</summary>
+    /// <summary>Returns the non-null listeners with their paths.</summary>
     public static ListenerEntry[] ListenersOf(KafkaCluster cluster) =>
         [
             .. FieldPath
