@@ -74,8 +74,21 @@ internal sealed class Assignment
         (IsOriginalBroker(partition, from) ? 1 : 0) - (IsOriginalBroker(partition, to) ? 1 : 0);
 
     /// <summary>Returns the number of racks that a partition spans.</summary>
-    public int RackCount(int partition) =>
-        _replicas[partition].Select(broker => _index.Rack[broker]).Distinct().Count(rack => rack >= 0);
+    public int RackCount(int partition)
+    {
+        var racks = 0;
+        var replicas = _replicas[partition];
+        for (var position = 0; position < replicas.Length; position++)
+        {
+            var rack = _index.Rack[replicas[position]];
+            var isNew = rack >= 0;
+            for (var earlier = 0; earlier < position; earlier++)
+                isNew &= _index.Rack[replicas[earlier]] != rack;
+            racks += isNew ? 1 : 0;
+        }
+
+        return racks;
+    }
 
     /// <summary>Returns how a move changes the number of racks that a partition spans: 1, 0 or -1.</summary>
     public int RackGain(int partition, int from, int to)

@@ -10,19 +10,23 @@ public sealed record BrokerLoad(PlacementBroker Broker, int Replicas, int Leader
     /// <summary>Returns the load of every broker in the placement, ordered by broker ID.</summary>
     public static ImmutableArray<BrokerLoad> Of(Placement placement)
     {
-        var index = new PlacementIndex(placement, BalanceRequest.Rebalance);
-        var totals = new Assignment(index);
+        var replicas = placement
+            .Partitions.SelectMany(partition =>
+                partition.Replicas.Select(
+                    (broker, index) => (Broker: broker, IsFirst: index == 0, Bytes: partition.Bytes ?? 0)
+                )
+            )
+            .ToLookup(replica => replica.Broker);
         return
         [
-            .. from broker in placement.Brokers
-            orderby broker.Id
-            let position = index.BrokerIds.IndexOf(broker.Id)
-            select new BrokerLoad(
-                broker,
-                totals.ReplicaCount(position),
-                totals.Leaders[position],
-                totals.Bytes[position]
-            ),
+            .. placement
+                .Brokers.OrderBy(broker => broker.Id)
+                .Select(broker => new BrokerLoad(
+                    broker,
+                    replicas[broker.Id].Count(),
+                    replicas[broker.Id].Count(replica => replica.IsFirst),
+                    replicas[broker.Id].Sum(replica => replica.Bytes)
+                )),
         ];
     }
 }

@@ -59,9 +59,7 @@ internal static class LeaderExchange
             var targetRate = Math.Max(minGain, Math.Min(Surplus(from), -Surplus(to)));
             if (RateExchange.Find(draft, from, to, targetRate, minGain) is not { } swap)
                 return false;
-            var reason = MoveReasons.Rate(draft, from, to);
-            draft.SetLeader(swap.Fast, to, reason);
-            draft.SetLeader(swap.Slow, from, reason);
+            Exchange(draft, swap.Fast, from, swap.Slow, to, MoveReasons.Rate(draft, from, to));
             return true;
         }
     }
@@ -105,11 +103,23 @@ internal static class LeaderExchange
                 .ToList();
             if (outgoing is not [var outgoingPartition] || incoming is not [var incomingPartition])
                 continue;
-            draft.SetLeader(outgoingPartition, to, reason);
-            draft.SetLeader(incomingPartition, from, reason);
+            Exchange(draft, outgoingPartition, from, incomingPartition, to, reason);
             return true;
         }
 
         return false;
+    }
+
+    private static void Exchange(
+        MoveDraft draft,
+        int outgoingPartition,
+        int from,
+        int incomingPartition,
+        int to,
+        string reason
+    )
+    {
+        draft.SetLeader(outgoingPartition, to, reason);
+        draft.SetLeader(incomingPartition, from, reason);
     }
 }
