@@ -27,6 +27,7 @@ internal sealed class PostponedRemovals(
     UncachedObserver observer,
     WatchCaches caches,
     OperationStore store,
+    IKafkaAdminProvider kafka,
     UserWriter users,
     UserHistories histories,
     ILogger<PostponedRemovals> logger
@@ -129,6 +130,13 @@ internal sealed class PostponedRemovals(
 
         try
         {
+            // The removal can be canceled for as long as Kafka does not respond.
+            if (operation.Record.IsWaiting)
+            {
+                await kafka.For(cluster).DescribeUsersAsync(name, cancellationToken);
+                await operation.MarkRunningAsync(state: null, cancellationToken);
+            }
+
             using (WriteScope.BeginOperation(operation.Record))
                 await users.RemoveAsync(cluster, name, declared: null, removal.KeepsPassword, cancellationToken);
             if (successors.Count == 0 && !removal.KeepsPassword)

@@ -67,7 +67,7 @@ public sealed class RetainedAccessTests
         var user = written.Manifests.Keys.Single(key => key.Kind == "KafkaUser");
         var next = returns ? written.Manifests : written.Manifests.Without(user);
 
-        var (hasPassword, after) = SimulatedPlatform.Run(1, async platform =>
+        var (hasPassword, after, writes) = SimulatedPlatform.Run(1, async platform =>
         {
             await HistoryRunner.RecordAsync(written.Build(), platform);
             await platform.CauseAsync(new Incident.MachineLost(Cluster.Namespace, "orders-brokers-0"));
@@ -78,12 +78,26 @@ public sealed class RetainedAccessTests
             kafka.Users.SetPassword(user.Name, Password.Create(), 4096);
             await platform.PushAsync(new HistoryStep("recreate", next.ToFiles()));
             await platform.WaitAsync(TimeSpan.FromMinutes(10));
-            return (kafka.HasPassword(user.Name), await platform.SnapshotAsync());
+            return (kafka.HasPassword(user.Name), await platform.SnapshotAsync(), platform.Writes);
         });
 
         Assert.Equal(returns, hasPassword);
         var record = Assert.Single(after.Objects.Values, live => live.Text("spec", "type") == "user-removal");
         Assert.Equal(phase, record.Text("status", "phase"));
+        if (returns)
+            return;
+
+        // The record is Running before the removal, so that a cancellation cannot claim that nothing happened.
+        var removal = writes.Last(write =>
+            write.Target.StartsWith("kafka/", StringComparison.Ordinal)
+            && write.Target.EndsWith($"/user/{user.Name}", StringComparison.Ordinal)
+        );
+        Assert.Contains(
+            writes.TakeWhile(write => write != removal),
+            write =>
+                write.Target.EndsWith(record.Text("metadata", "name")!, StringComparison.Ordinal)
+                && removal.Time - write.Time < TimeSpan.FromSeconds(1)
+        );
     }
 
     [Fact]

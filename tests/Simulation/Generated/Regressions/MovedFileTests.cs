@@ -18,7 +18,9 @@ public sealed class MovedFileTests
             Assert.Empty((await cluster.Platform.PlanAsync(moved)).Plan.Changes);
 
             await cluster.Platform.PushAsync(new HistoryStep("Move the file", moved));
-            await cluster.AssertConvergesAsync();
+            Assert.True(await cluster.Platform.SettleAsync());
+            Assert.Empty(await cluster.Platform.FindProblemsAsync());
+            Assert.Empty(cluster.Platform.Events.OfType<PlatformEvent.DriftDetected>());
 
             Assert.Equal("kafka/orders.yaml", ManifestOrigin.Of(cluster.Live)?.Path);
             Assert.True(cluster.Platform.Events.OfType<PlatformEvent.ChangeRequested>().Last().IsOnlyMove);
