@@ -3688,7 +3688,7 @@ spec:
                       type: string
                 x-kubernetes-list-type: atomic
               internalPrincipals:
-                description: The phase of spec.isolateInternalPrincipals. It is Isolated once all nodes use the isolated names.
+                description: The phase of spec.isolateInternalPrincipals. Absent if the internal principals are isolated.
                 type: string
                 enum:
                 - Shared
