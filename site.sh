@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# site.sh: builds the manual as a website in artifacts/site, and fails on a broken link, anchor or redirect.
+# site.sh: builds the manual as a website in artifacts/site, and fails on a broken link or anchor.
 #
 # It requires micromamba, which installs the programs of site/environment.yaml in the user's cache folder.
 # Set SITE_URL to the address at which you publish the site. The sitemap and the page for status 404 need it.
