@@ -97,6 +97,13 @@ internal static class AnnotationsPage
             "Any value except `false` [suspends](../guides/operations.md#suspend-and-resume) the resource. On a "
                 + "GitSource, it suspends the resources of that source.",
         ],
+        [
+            "gitopskafka.io/unused",
+            "PVC",
+            "You set it to `true` on a new PVC that [could never be "
+                + "mounted](../guides/storage.md#replace-add-or-remove-a-volume). A commit that uses the volume's ID "
+                + "again is blocked until you remove the annotation.",
+        ],
     ];
 
     public static IEnumerable<string> RecordNames => Records.Select(row => row[0]);
@@ -110,13 +117,6 @@ internal static class AnnotationsPage
         ],
         ["gitopskafka.io/advertised", "Kafka pod", "The advertised addresses of the external listeners."],
         ["gitopskafka.io/applied-spec", "Resource that is not managed by Git", "The last applied spec, as JSON."],
-        [
-            "gitopskafka.io/unused",
-            "PVC",
-            "You set it to `true` on a new PVC that [could never be "
-                + "mounted](../guides/storage.md#replace-add-or-remove-a-volume). A commit that uses the volume's ID "
-                + "again is blocked until you remove the annotation.",
-        ],
         [
             "gitopskafka.io/detached-pods",
             "StatefulSet",
