@@ -24,11 +24,6 @@ Templates that describe one component take (dict "root" $ "component" NAME).
 {{- if and .Values.webhook.enabled (not .Values.namespaceScoped) }}true{{ end -}}
 {{- end }}
 
-{{/* The value is missing after an upgrade with --reuse-values from a release that did not have it. */}}
-{{- define "gitopskafka.webhookHealthPort" -}}
-{{- .Values.webhook.healthPort | default 8081 | int -}}
-{{- end }}
-
 {{/* Not empty unless the settings disable leader election. */}}
 {{- define "gitopskafka.hasLeaderElection" -}}
 {{- if ne (lower (toString (get .Values.settings "LeaderElection__Enabled"))) "false" -}}

@@ -11,7 +11,7 @@
 {{- /* A rule without peers admits everything, so a rule whose list of peers is empty is omitted. */}}
 {{- $ingress := list }}
 {{- with $policy.metricsFrom }}
-{{- $port := get (dict "webhook" (int (include "gitopskafka.webhookHealthPort" $)) "console" 8081) $component | default 8080 }}
+{{- $port := get (dict "webhook" (int $.Values.webhook.healthPort) "console" 8081) $component | default 8080 }}
 {{- $ingress = append $ingress (dict "from" . "ports" (list (dict "protocol" "TCP" "port" $port))) }}
 {{- end }}
 {{- if and (eq $component "reconciler") $policy.hooksFrom }}

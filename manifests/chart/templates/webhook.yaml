@@ -3,7 +3,7 @@
 {{- $certificateSecret := include "gitopskafka.certificateSecret" . }}
 {{- $hostNetwork := .Values.webhook.hostNetwork }}
 {{- $port := int .Values.webhook.port }}
-{{- $healthPort := int (include "gitopskafka.webhookHealthPort" .) }}
+{{- $healthPort := int .Values.webhook.healthPort }}
 {{- if eq $port $healthPort }}
 {{- fail "webhook.port and webhook.healthPort must differ" }}
 {{- end }}
