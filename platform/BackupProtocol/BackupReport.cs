@@ -25,8 +25,8 @@ public sealed record BackupReport
     /// <summary>The latest gaps. At most 20.</summary>
     public IReadOnlyList<BackupGap> Gaps { get; init; } = [];
 
-    /// <summary>The number of ranges in which the newest recovery point is wrong. Null from an old pod.</summary>
-    public int? DefectCount { get; init; }
+    /// <summary>The number of ranges in which the newest recovery point is wrong.</summary>
+    public int DefectCount { get; init; }
 
     /// <summary>The oldest of those ranges. At most 20.</summary>
     public IReadOnlyList<BackupDefect> Defects { get; init; } = [];
