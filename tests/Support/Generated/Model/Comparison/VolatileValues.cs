@@ -146,7 +146,7 @@ internal sealed partial class VolatileValues
     /// <summary>Matches what depends on the number of commits and restarts, and may also be absent.</summary>
     [GeneratedRegex(
         """
-            ^(\w+\ metadata\.annotations\.gitopskafka\.io/(commit|sequence|acknowledged)
+            ^(\w+\ metadata\.annotations\.gitopskafka\.io/(commit|sequence)
             |\w+\ status\.lastApplied\.(changeId|changedIn|fileCommit)
             |ConfigMap\ metadata\.annotations\.gitopskafka\.io/reconcile-requested-at
             |KafkaBackup\ status\.lastRecoverablePoint\.(checkpoint|commit|hash)
