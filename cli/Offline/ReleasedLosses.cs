@@ -85,7 +85,7 @@ internal sealed class ReleasedLosses(AssumedPlanner planner, PlanBase applied, R
         if (!Replaces(live, next))
             return next;
         var (plan, withheld) = planner.Preview(live, next);
-        var blocked = withheld.Keys.Where(key => withheld[key] != AssumedPlanner.Delayed).ToHashSet();
+        var blocked = withheld.Keys.Where(key => !withheld[key].IsDelay).ToHashSet();
         losses?.AddRange(
             from change in LossesIn(plan)
             where !blocked.Contains(change.Key)

@@ -36,9 +36,9 @@ internal sealed class WithheldChanges(AssumedPlanner planner)
         // A removed policy still blocks until its removal is applied, so the other planned changes count as live here.
         var live = AssumedPlanner.WithVersions(planned, previous, withheld.Keys);
         var remaining = planner.Preview(live, planned).Withheld;
-        foreach (var (key, reason) in withheld)
+        foreach (var (key, withholding) in withheld)
         {
-            var fact = $"{key}: its change after commit {previous.Commit.ShortSha} appears to be {reason}";
+            var fact = $"{key}: its change after commit {previous.Commit.ShortSha} appears to be {withholding.Reason}";
             if (!remaining.ContainsKey(key))
                 notices.Add($"{fact}, so the plan assumes that the version of that commit is still live");
             else if (AssumedPlanner.HashOf(planned, key) != AssumedPlanner.HashOf(applied.Revision, key))

@@ -10,11 +10,15 @@ namespace GitOpsKafka.Queries.Diagnosis;
 /// </summary>
 public sealed class NamespaceCheck(IKubernetesApi api)
 {
-    private const string Absent = "does not exist";
+    private enum Problem
+    {
+        Absent,
+        Terminating,
+    }
 
     /// <summary>Returns true only if the API server confirms that the namespace does not exist.</summary>
     public async Task<bool> IsMissingAsync(string name, CancellationToken cancellationToken) =>
-        await FindStateAsync(name, cancellationToken) == Absent;
+        await FindProblemAsync(name, cancellationToken) == Problem.Absent;
 
     /// <summary>Returns why no resource can be created in each of those namespaces that is unusable.</summary>
     public async Task<SortedDictionary<string, string>> FindProblemsAsync(
@@ -25,8 +29,9 @@ public sealed class NamespaceCheck(IKubernetesApi api)
         var problems = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var name in names.Distinct(StringComparer.Ordinal))
         {
-            if (await FindStateAsync(name, cancellationToken) is { } state)
-                problems[name] = $"namespace {name} {state}";
+            if (await FindProblemAsync(name, cancellationToken) is { } problem)
+                problems[name] =
+                    $"namespace {name} {(problem == Problem.Absent ? "does not exist" : "is being deleted")}";
         }
 
         return problems;
@@ -58,14 +63,14 @@ public sealed class NamespaceCheck(IKubernetesApi api)
     }
 
     /// <returns>Null if the namespace is usable, or if that is unknown.</returns>
-    private async Task<string?> FindStateAsync(string name, CancellationToken cancellationToken)
+    private async Task<Problem?> FindProblemAsync(string name, CancellationToken cancellationToken)
     {
         try
         {
             return await api.GetAsync(new ObjectKey(ResourceType.Namespaces, "", name), cancellationToken) switch
             {
-                null => Absent,
-                { IsTerminating: true } => "is being deleted",
+                null => Problem.Absent,
+                { IsTerminating: true } => Problem.Terminating,
                 _ => null,
             };
         }

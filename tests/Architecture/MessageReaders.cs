@@ -6,7 +6,8 @@ namespace GitOpsKafka.Tests.Architecture;
 /// <summary>
 /// Finds the compiled code that searches or splits one of our messages. It follows each message from its property
 /// through locals, fields, arguments and return values, so a helper with another name does not hide the reader. The
-/// message of an exception does not count, because it usually quotes a server.
+/// message of an exception does not count, because it usually quotes a server. It also finds the code that compares any
+/// text with a phrase.
 /// </summary>
 internal sealed class MessageReaders
 {
@@ -17,6 +18,7 @@ internal sealed class MessageReaders
         "get_Remark",
         "get_Step",
         "get_WaitingFor",
+        "get_RestartFor",
         "Describe",
     ];
 
@@ -75,7 +77,10 @@ internal sealed class MessageReaders
                 stack = Merge(stack, joined);
             var operands = Pop(stack, CountOperands(instruction, method));
             var result = Evaluate(instruction, operands, name);
-            if (instruction.Operand is MethodReference call && IsSearch(instruction, call, operands))
+            if (
+                instruction.Operand is MethodReference call
+                && (IsSearch(instruction, call, operands) || ComparesWithPhrase(instruction, call))
+            )
                 _readers.Add(type);
             stack.AddRange(Enumerable.Repeat(result, CountResults(instruction)));
             if (instruction.Operand is Instruction target)
@@ -129,6 +134,21 @@ internal sealed class MessageReaders
         if (call.DeclaringType.Name == "Regex")
             return operands.Exists(operand => operand != Origin.Other);
         return IsTextMethod(call) && operands.FirstOrDefault() != Origin.Other && !SearchesLineBreak(instruction);
+    }
+
+    /// <summary>
+    /// Returns whether the last operand of a comparison, or of a lookup in a collection, is a literal with at least three
+    /// words. The compiler turns a constant into such a literal. Uppercase words are labels, as in a PEM file.
+    /// </summary>
+    private static bool ComparesWithPhrase(Instruction instruction, MethodReference call)
+    {
+        var isLookup = call.Name == "Contains" && call.DeclaringType.FullName != "System.String";
+        if (!isLookup && call.Name is not ("op_Equality" or "op_Inequality" or "Equals"))
+            return false;
+        var load = instruction.Previous;
+        if (call.Parameters.LastOrDefault()?.ParameterType.Name == nameof(StringComparison))
+            load = load.Previous;
+        return load?.Operand is string text && text.Split(' ').Count(word => word.Any(char.IsLower)) >= 3;
     }
 
     /// <summary>An output may lay out the lines of a message, which does not depend on its words.</summary>

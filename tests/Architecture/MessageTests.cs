@@ -34,7 +34,10 @@ public sealed class MessageTests
 
         var readers = MessageReaders.Find(samples);
 
-        Assert.Equal([nameof(ThroughHelpers), nameof(WithLambda), nameof(WithRegex)], readers);
+        Assert.Equal(
+            [nameof(ThroughHelpers), nameof(WithConstant), nameof(WithLambda), nameof(WithList), nameof(WithRegex)],
+            readers
+        );
     }
 
     internal static class ThroughHelpers
@@ -45,6 +48,18 @@ public sealed class MessageTests
 
         private static string? Find(string? text) =>
             text?.StartsWith("waiting for", StringComparison.Ordinal) == true ? text : null;
+    }
+
+    internal static class WithConstant
+    {
+        private const string Reason = "a log directory that was full";
+
+        public static bool IsRepair(string? annotation) => annotation == Reason;
+    }
+
+    internal static class WithList
+    {
+        public static bool IsFirst(List<string> reasons) => reasons.Contains("the addresses of the new controllers");
     }
 
     internal static class WithLambda

@@ -143,7 +143,7 @@ internal sealed class VolumeGrowthStep(
         else
             await kubernetes.RequestRestartAsync(
                 run.Observed.Find(key)!,
-                GrowthRequest.RestartReason,
+                "a log directory that was full",
                 cancellationToken
             );
         run.RepairedPods.Add(node.Name);

@@ -145,15 +145,20 @@ internal sealed class NodeReplacementStep(
         var wait = new ClusterStepResult.Wait($"the old pod and the old PVCs of {node.Name} to be deleted");
         if (record.MustDeletePod(node))
         {
+            var hasPassedGate = false;
             var deletion = new PodDeletion(EffectClass.Reversible, [node.Pod!])
             {
                 Exemption = ShutdownExemption.BegunReplacement,
                 // A broker keeps running after its PVCs are deleted, and may since have become the last replica.
                 Shutdown = node.Pod!.NodeName is null ? null : NodeShutdown.Replacing(node, live, observed),
-                BeforeAsync = DeletePvcsAsync,
+                BeforeAsync = () =>
+                {
+                    hasPassedGate = true;
+                    return DeletePvcsAsync();
+                },
             };
             // The later steps must not run with a snapshot from before the deletion of the PVCs.
-            if (await pods.DeleteAsync(run, deletion, cancellationToken) is { } obstacle and not PodGate.NewCheck)
+            if (await pods.DeleteAsync(run, deletion, cancellationToken) is { } obstacle && !hasPassedGate)
                 return Postpone(run, node, obstacle);
             return wait;
         }

@@ -24,7 +24,7 @@ internal sealed class PodGate(
 )
 {
     /// <summary>The only wait that can follow <see cref="PodDeletion.BeforeAsync"/>.</summary>
-    public const string NewCheck = "a new check of the cluster's health";
+    private const string NewCheck = "a new check of the cluster's health";
 
     /// <summary>After this time, Kafka's health may have changed, and another worker may own the cluster.</summary>
     private static readonly TimeSpan MaxDecisionAge = TimeSpan.FromSeconds(5);

@@ -16,7 +16,7 @@ internal sealed class BootstrapRestartStep(IKubernetesApi kubernetes) : ICluster
         if (run.FindEffect<ClusterEffect.RestartNodes>() is not { } effect)
             return new ClusterStepResult.Continue();
         var unmarked = effect
-            .Pods.Where(name => effect.ReasonsByPod[name].Contains(QuorumBootstrap.RestartReason))
+            .Pods.Where(effect.LackingControllers.Contains)
             .Select(name => run.Observed.Find(new ObjectKey(ResourceType.Pods, run.Cluster.Key.Namespace, name))!)
             .Where(pod => !pod.IsTerminating && pod.Annotation(NodeAnnotations.RestartReason) is null)
             .ToList();

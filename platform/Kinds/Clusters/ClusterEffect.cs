@@ -321,6 +321,9 @@ public closed record ClusterEffect : Effect
         public ImmutableDictionary<string, ImmutableArray<string>> ReasonsByPod { get; init; } =
             ImmutableDictionary<string, ImmutableArray<string>>.Empty;
 
+        /// <summary>The pods that need the controller addresses that this change has yet to write.</summary>
+        public ImmutableHashSet<string> LackingControllers { get; init; } = [];
+
         public override string Describe() =>
             $"restart {string.Join(", ", Pods)} because of {string.Join(", ", Reasons)}";
 

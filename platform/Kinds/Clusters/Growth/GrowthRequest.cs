@@ -11,9 +11,6 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Growth;
 /// <summary>Reads and writes the new sizes of PVCs, such as <c>data-0-orders-brokers-1=150Gi</c>. Pure.</summary>
 public static class GrowthRequest
 {
-    /// <summary>The reason with which the restart of a broker is requested after its volume has grown.</summary>
-    public const string RestartReason = "a log directory that was full";
-
     /// <summary>Returns the names of the PVCs whose growth is requested.</summary>
     public static HashSet<string> PendingIn(KubeObject live, ObservedState observed) =>
         [.. ClusterRequest.Grow.PendingIn(live, observed).SelectMany(request => Parse(request.Value).Keys)];

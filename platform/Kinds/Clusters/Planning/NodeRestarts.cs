@@ -28,6 +28,8 @@ internal static class NodeRestarts
         var pods = ImmutableArray.CreateBuilder<PodView>();
         var allReasons = new SortedSet<string>(StringComparer.Ordinal);
         var reasonsByPod = ImmutableDictionary.CreateBuilder<string, ImmutableArray<string>>();
+        var lackingControllers = ImmutableHashSet.CreateBuilder<string>(StringComparer.Ordinal);
+        var early = new HashSet<string>(StringComparer.Ordinal);
         foreach (var role in new ClusterIdentity(cluster, "").Roles)
         {
             var key = role.StatefulSetKey;
@@ -67,6 +69,11 @@ internal static class NodeRestarts
             reasonsByPod.AddRange(outdated.Select(pod => KeyValuePair.Create(pod.Name, ReasonsOf(pod))));
             if (outdated.Exists(NeedsNewTemplate))
                 allReasons.UnionWith(fields);
+            if (outdated.Count > 0 && !role.IsUndeclared && QuorumBootstrap.NeedsRestart(role, observed))
+                lackingControllers.UnionWith(outdated.Select(pod => pod.Name));
+            // After the ConfigMap is updated, only the restart request on the pod remains.
+            if (outdated.Count > 0 && QuorumBootstrap.MayLackControllers(role, observed))
+                early.UnionWith(outdated.Where(pod => pod.RestartFor is not null).Select(pod => pod.Name));
         }
 
         allReasons.UnionWith(reasonsByPod.Values.SelectMany(reasons => reasons));
@@ -74,11 +81,15 @@ internal static class NodeRestarts
         var isGrowing = QuorumGrowth.AwaitsFirstController(cluster, observed);
         var firstController = new ClusterIdentity(cluster, "").Voters.PodName(0);
         var order = pods.OrderBy(pod => isGrowing && pod.Name == firstController && pod.IsReady)
-            .ThenByDescending(pod => reasonsByPod[pod.Name].Contains(QuorumBootstrap.RestartReason))
+            .ThenByDescending(pod => lackingControllers.Contains(pod.Name) || early.Contains(pod.Name))
             .Select(pod => pod.Name);
         return pods.Count == 0
             ? null
-            : new ClusterEffect.RestartNodes([.. order], [.. allReasons]) { ReasonsByPod = reasonsByPod.ToImmutable() };
+            : new ClusterEffect.RestartNodes([.. order], [.. allReasons])
+            {
+                ReasonsByPod = reasonsByPod.ToImmutable(),
+                LackingControllers = lackingControllers.ToImmutable(),
+            };
     }
 
     /// <summary>

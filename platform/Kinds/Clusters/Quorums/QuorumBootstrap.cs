@@ -33,4 +33,19 @@ public static class QuorumBootstrap
         var (count, known) = (voters.VoterCount, servers.Split(',').Length);
         return !role.IsVoter && known < count && count - Math.Min(known, VoterChange.InitialVoterCount) > count / 2;
     }
+
+    /// <summary>
+    /// Returns whether a running broker of the role can be one that <see cref="NeedsRestart"/> has found. After the
+    /// ConfigMap is updated, nothing shows which servers a broker knows, so this depends only on the shape of the quorum.
+    /// </summary>
+    internal static bool MayLackControllers(NodeRoleView role, ObservedState observed)
+    {
+        var voters = role.Identity.Voters;
+        if (!role.IsBroker || !voters.IsVoter)
+            return false;
+        if (NodeSplit.IsInProgress(role.Identity.Cluster))
+            return true;
+        var hasMajorityOfLaterVoters = voters.VoterCount - VoterChange.InitialVoterCount > voters.VoterCount / 2;
+        return !role.IsVoter && (hasMajorityOfLaterVoters || QuorumGrowth.AwaitsFirstVoter(voters, observed));
+    }
 }

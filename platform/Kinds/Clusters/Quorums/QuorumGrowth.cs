@@ -56,8 +56,12 @@ public static class QuorumGrowth
     /// <summary>Returns whether the first controller of a grown quorum has yet to restart.</summary>
     internal static bool AwaitsFirstController(KafkaCluster cluster, ObservedState observed) =>
         cluster.Spec.Controllers?.Replicas >= VoterChange.InitialVoterCount
-        && new ClusterIdentity(cluster, "") is var identity
-        && HasFewInitialVoters(observed.Find(identity.Key(ResourceType.Pods, identity.Voters.PodName(0)))?.At("spec"));
+        && AwaitsFirstVoter(new ClusterIdentity(cluster, "").Voters, observed);
+
+    /// <summary>Returns whether the first controller or combined node of a grown quorum has yet to restart.</summary>
+    internal static bool AwaitsFirstVoter(NodeRoleView voters, ObservedState observed) =>
+        voters.VoterCount >= VoterChange.InitialVoterCount
+        && HasFewInitialVoters(observed.Find(voters.Identity.Key(ResourceType.Pods, voters.PodName(0)))?.At("spec"));
 
     /// <summary>
     /// Returns whether a new cluster finds the volumes of one that had grown. The later volumes may still be empty, so

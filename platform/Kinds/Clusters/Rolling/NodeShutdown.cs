@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
@@ -8,6 +9,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 
@@ -59,7 +61,10 @@ public sealed class NodeShutdown
         if (FindOnlyCopiesWithoutStorage(returning.NodeId, view) is { Count: > 0 } lost)
             return $"another replica of {PartitionsCheck.FormatNames(lost)}, because {pod} has no volume and would lose "
                 + "the records; raise the replication factor, or accept the loss with storage: {ephemeral: true}";
-        return returning.IsBroker && PartitionSafety.FindAtRisk(returning, view.Partitions) is { Count: > 0 } atRisk
+        if (!returning.IsBroker)
+            return null;
+        var atRisk = PartitionSafety.FindAtRisk(returning, view.Partitions, RepairsDirectory(returning, view));
+        return atRisk.Count > 0
             ? $"more replicas of {PartitionsCheck.FormatNames(atRisk)} to be in sync so that {pod} can restart safely"
             : null;
     }
@@ -82,6 +87,21 @@ public sealed class NodeShutdown
                 || health.Partitions.Any(partition => PartitionSafety.LacksHeadroom(partition, disruptions))
             : isQuorumAtRisk;
     }
+
+    /// <summary>
+    /// Returns whether a restart is requested for a broker that reports the directory of a growing volume as offline.
+    /// Any other offline directory may be a broken disk, with which the broker might not start again.
+    /// </summary>
+    private bool RepairsDirectory(ClusterNode broker, KafkaHealthView health) =>
+        broker.Pod.RestartFor is not null
+        && _live is not null
+        && GrowingVolume
+            .Of(ReadableClusters.Read(_live), _observed)
+            .Any(volume =>
+                volume.Node.Id == broker.NodeId
+                && volume.Policy.Mode == AutomationMode.Apply
+                && health.FindLogDir(broker.NodeId, volume.LogDir) is { IsOffline: true }
+            );
 
     /// <summary>A live broker may omit <c>storage</c>. It is then ephemeral, but nobody has accepted a loss.</summary>
     private List<PartitionHealth> FindOnlyCopiesWithoutStorage(int broker, KafkaHealthView health) =>

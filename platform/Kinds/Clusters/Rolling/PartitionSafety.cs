@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
@@ -17,11 +16,16 @@ internal static class PartitionSafety
     /// Only a restart brings back a directory that was full. If its partitions already reject writes, the restart may
     /// briefly do that to others, because two such brokers would otherwise wait for each other.
     /// </summary>
-    public static List<PartitionHealth> FindAtRisk(ClusterNode broker, ImmutableArray<PartitionHealth> partitions)
+    /// <param name="repairsDirectory">Whether the restart can bring back an offline directory of the broker.</param>
+    public static List<PartitionHealth> FindAtRisk(
+        ClusterNode broker,
+        ImmutableArray<PartitionHealth> partitions,
+        bool repairsDirectory
+    )
     {
         var atRisk = FindAtRisk([broker.NodeId], partitions);
         var isRemedy =
-            broker.Pod.RestartFor == GrowthRequest.RestartReason
+            repairsDirectory
             && atRisk.Exists(health =>
                 health.IsOffline || (health.IsUnderMinIsr && !health.Partition.InSyncReplicas.Contains(broker.NodeId))
             );

@@ -39,6 +39,24 @@ public sealed class VoterChangeTests
     }
 
     [Theory]
+    [InlineData(3, "the addresses of the new controllers", "orders-controllers-1")]
+    [InlineData(7, "any reason", "orders-brokers-0")]
+    public void Size_of_the_quorum_decides_whether_a_requested_broker_restarts_first(
+        int controllers,
+        string reason,
+        string first
+    )
+    {
+        var world = WithLiveCluster(controllers, [.. Enumerable.Range(1000, controllers)])
+            .Annotate(ResourceType.Pods, "orders-controllers-1", "gitopskafka.io/restart-for", reason)
+            .Annotate(ResourceType.Pods, "orders-brokers-0", "gitopskafka.io/restart-for", reason);
+
+        var restart = Assert.Single(Assert.Single(world.Plan().Changes).Effects.OfType<ClusterEffect.RestartNodes>());
+
+        Assert.Equal(first, restart.Pods[0]);
+    }
+
+    [Theory]
     [InlineData(3, 5, 1, null)]
     [InlineData(5, 3, 1, null)]
     [InlineData(3, 5, 0, "StaticQuorum")]

@@ -1,6 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Growth;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rolling;
 
@@ -8,6 +9,8 @@ public sealed class PartitionSafetyTests
 {
     private const string ExpectedWaitReason =
         "more replicas of orders.v1-0 to be in sync so that orders-brokers-0 can restart safely";
+
+    private const string Growing = """{"maxSize":"30Gi"}""";
 
     [Fact]
     public void Broker_waits_for_a_partition_at_its_min_ISR() => AssertWaits([0, 1, 2], [0, 1], 2);
@@ -88,6 +91,22 @@ public sealed class PartitionSafetyTests
             )
         );
 
+    [Theory]
+    [InlineData("a log directory that was full", Growing, null)]
+    [InlineData("a log directory that was full", Growing, 1)]
+    [InlineData("a log directory that was full", """{"maxSize":"30Gi","mode":"Recommend"}""", 0)]
+    [InlineData(null, Growing, 0)]
+    public void Only_a_requested_restart_with_an_offline_growing_volume_may_block_writes(
+        string? reason,
+        string growth,
+        int? offlineVolume
+    )
+    {
+        var state = WithRequest(reason, growth, offlineVolume, RollingRestartSamples.Partition(inSync: [2]));
+
+        Assert.Equal(ExpectedWaitReason, RollingRestartSamples.WaitReason(state));
+    }
+
     [Fact]
     public void Combined_node_waits_for_its_partitions() =>
         Assert.Equal(
@@ -149,12 +168,36 @@ public sealed class PartitionSafetyTests
     }
 
     private static RollingRestartState WithFullDirectory(params PartitionHealth[] partitions) =>
-        RollingRestartSamples
+        WithRequest("any reason", Growing, offlineVolume: 0, partitions);
+
+    /// <summary>Returns a cluster whose brokers have the volumes 0 and 1, and in which broker 0 must restart.</summary>
+    /// <param name="growth">The growth of volume 0.</param>
+    private static RollingRestartState WithRequest(
+        string? reason,
+        string growth,
+        int? offlineVolume,
+        params PartitionHealth[] partitions
+    )
+    {
+        var cluster = World.Desired(
+            $$"""
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
+             "spec":{"version":"4.2.1","controllers":{"replicas":3},"brokers":{"replicas":3,
+               "storage":{"volumes":[{"id":0,"size":"10Gi","growth":{{growth}} },{"id":1,"size":"10Gi"}]} } } }
+            """
+        );
+        var world = new World().Has(cluster).HasNodesOf(cluster);
+        var state = RollingRestartSamples
             .BrokersOnly.With(partitions)
-            .With("orders-brokers-0", pod => pod with { RestartFor = GrowthRequest.RestartReason }) with
+            .With("orders-brokers-0", pod => pod with { RestartFor = reason });
+        if (offlineVolume is { } volume)
+            state = state.WithOfflineDirectory(0, NodeRoleView.LogDirOf(volume));
+        return state with
         {
             Order = ["orders-brokers-0"],
+            Shutdown = NodeShutdown.Of(world.GetLive(World.OrdersCluster), world.Observed),
         };
+    }
 
     private static void AssertRestarts(int[] replicas, int[] inSync, int? minInSync) =>
         Assert.Equal(

@@ -98,6 +98,18 @@ internal static class RollingRestartSamples
             }
         );
 
+    /// <summary>Makes a broker report one log directory, which is offline.</summary>
+    public static RollingRestartState WithOfflineDirectory(this RollingRestartState state, int broker, string path) =>
+        state.With(health =>
+            health with
+            {
+                LogDirs = health.LogDirs.SetItem(
+                    broker,
+                    new Observed<ImmutableArray<LogDirView>>.Known([new LogDirView(path, -1, -1, IsOffline: true)])
+                ),
+            }
+        );
+
     public static RollingRestartState With(this RollingRestartState state, string pod, Func<PodView, PodView> change) =>
         state with
         {
