@@ -38,14 +38,17 @@ public class OperationType(string name)
     /// <summary>What a person must know instead of the advice to revert; null if a revert ends the operation.</summary>
     public virtual string? WayOut => null;
 
-    /// <summary>Searches all kinds, because a migrated record without a resource names its server instead.</summary>
-    /// <returns>Null for a type that this release does not have.</returns>
-    public static OperationType? Of(KafkaOperation record) =>
+    /// <summary>The types of all kinds, and those that every kind can have. Two kinds can list the same type.</summary>
+    public static IEnumerable<OperationType> Registered =>
         ResourceKinds
             .All.SelectMany(kind => kind.Operations)
             .Append(ApprovalOperation.Instance)
-            .Append(DelayedDeletionOperation.Instance)
-            .FirstOrDefault(type => type.Name == record.Spec.Type);
+            .Append(DelayedDeletionOperation.Instance);
+
+    /// <summary>Searches all kinds, because a migrated record without a resource names its server instead.</summary>
+    /// <returns>Null for a type that this release does not have.</returns>
+    public static OperationType? Of(KafkaOperation record) =>
+        Registered.FirstOrDefault(type => type.Name == record.Spec.Type);
 
     /// <summary>Returns whether a change of the live resource would still advance such a request.</summary>
     public virtual bool IsRequested(KafkaOperation record, KubeObject live) => false;

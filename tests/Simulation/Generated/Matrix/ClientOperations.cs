@@ -17,12 +17,21 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Matrix;
 /// <summary>The operations on the groups, topics and credentials that clients use.</summary>
 internal static class ClientOperations
 {
+    private static readonly ResourceKey Connector = ResourceKey.Of("KafkaConnector", "streaming", "legacy-export");
     private static readonly ResourceKey Group = ResourceKey.Of("KafkaGroup", "streaming", "reader.legacy.orders");
     private static readonly ResourceKey Topic = ResourceKey.Of("KafkaTopic", "streaming", "orders.v1");
     private static readonly ResourceKey User = ResourceKey.Of("KafkaUser", "streaming", "checkout");
 
     public static IEnumerable<MatrixOperation> All =>
-        [Reset(), ConnectorOffsets(), DelayedDeletion(), Rotation(), CaRotation()];
+        [
+            Reset(),
+            ConnectorOffsets(),
+            DelayedDeletion(),
+            Rotation(),
+            CaRotation(),
+            ConnectorRestart(),
+            ApprovedDeletion(),
+        ];
 
     private static MatrixOperation Reset()
     {
@@ -67,24 +76,23 @@ internal static class ClientOperations
 
     private static MatrixOperation ConnectorOffsets()
     {
-        var key = ResourceKey.Of("KafkaConnector", "streaming", "legacy-export");
         var before = Baselines.Get("external-connect").Manifests;
-        var after = Patch(before, key, """{"spec": {"offsets": {"id": "replay", "action": "reset"}}}""");
-        var successor = after.Get(key);
-        (successor["metadata"]!["name"], successor["spec"]!["connectorName"]) = ("renamed", key.Name);
-        return new("connector-offsets", key, before.ToFiles(), "change-offsets ExternalKafkaConnect", cluster =>
-            ExternalConnect(cluster).Offsets.GetValueOrDefault(key.Name, []).Length == 0
+        var after = Patch(before, Connector, """{"spec": {"offsets": {"id": "replay", "action": "reset"}}}""");
+        var successor = after.Get(Connector);
+        (successor["metadata"]!["name"], successor["spec"]!["connectorName"]) = ("renamed", Connector.Name);
+        return new("connector-offsets", Connector, before.ToFiles(), "change-offsets ExternalKafkaConnect", cluster =>
+            ExternalConnect(cluster).Offsets.GetValueOrDefault(Connector.Name, []).Length == 0
         )
         {
             Provoke = cluster =>
-                ExternalConnect(cluster).Offsets[key.Name] = [
+                ExternalConnect(cluster).Offsets[Connector.Name] = [
                     new ConnectorOffset(
                         JsonElement.Parse("""{"kafka_topic": "legacy.orders", "kafka_partition": 0}"""),
                         JsonElement.Parse("""{"kafka_offset": 7}""")
                     ),
                 ],
             After = after.ToFiles(),
-            Renamed = after.Without(key).With(successor).ToFiles(),
+            Renamed = after.Without(Connector).With(successor).ToFiles(),
         };
     }
 
@@ -132,6 +140,50 @@ internal static class ClientOperations
         {
             Request = (MetadataKeys.RotateCa, "cluster"),
         };
+
+    private static MatrixOperation ConnectorRestart()
+    {
+        const string Request = """{"metadata": {"annotations": {"gitopskafka.io/restart-for": "database is back"}}}""";
+        var before = Baselines.Get("external-connect").Manifests;
+        var after = Patch(before, Connector, Request);
+        var successor = after.Get(Connector);
+        (successor["metadata"]!["name"], successor["spec"]!["connectorName"]) = ("renamed", Connector.Name);
+        return new(
+            "connector-restart",
+            Connector,
+            before.ToFiles(),
+            "restart-connector ExternalKafkaConnect",
+            cluster =>
+                ExternalConnect(cluster).Connectors.TryGetValue(Connector.Name, out var view) && view.Failure is null
+        )
+        {
+            Provoke = cluster => ExternalConnect(cluster).FailTask(Connector.Name, "the database is down"),
+            After = after.ToFiles(),
+            Renamed = after.Without(Connector).With(successor).ToFiles(),
+        };
+    }
+
+    private static MatrixOperation ApprovedDeletion()
+    {
+        var before = Patch(
+            Baselines.Get("single-node").Manifests,
+            OperatedCluster.Key,
+            """{"spec": {"allowDataLoss": null}}"""
+        );
+        var successor = before.Get(Topic);
+        (successor["metadata"]!["name"], successor["spec"]!["topicName"]) = ("renamed", Topic.Name);
+        // A revert can still prevent the deletion after its approval has succeeded.
+        return new("approval", Topic, before.ToFiles(), "delete-topic KafkaCluster", cluster =>
+            cluster.Kubernetes.Store.Find(ResourceKinds.ObjectOf(Topic))?.Object.Annotation(MetadataKeys.Approve)
+                is not null
+            || cluster.Platform.Writes.Any(write => write is { Detail: "delete-topic", HadEffect: true })
+        )
+        {
+            After = before.Without(Topic).ToFiles(),
+            Renamed = before.Without(Topic).With(successor).ToFiles(),
+            IsAtomic = true,
+        };
+    }
 
     private static SimulatedConnect ExternalConnect(OperatedCluster cluster) =>
         cluster.Platform.Environment.Connects.Group(

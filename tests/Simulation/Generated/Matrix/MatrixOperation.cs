@@ -49,6 +49,9 @@ internal sealed record MatrixOperation(
     public bool Converges =>
         Type is "scaling" or "voter-change" or "internal-replication" or "volume-removal" or "migration";
 
+    /// <summary>Whether the record is the approval of a change, and the effect is that change.</summary>
+    public bool IsApproval => Type == "approval";
+
     public bool IsCancelable =>
         Type
             is "rebalance"
@@ -66,7 +69,8 @@ internal sealed record MatrixOperation(
                 {
                     Disturbance.Rename => Renamed is not null,
                     Disturbance.SuspendedRevert => After is not null,
-                    Disturbance.SecondOperation => Type is not ("group-reset" or "connector-offsets"),
+                    Disturbance.SecondOperation => Type
+                        is not ("group-reset" or "connector-offsets" or "connector-restart"),
                     _ => true,
                 }
             );

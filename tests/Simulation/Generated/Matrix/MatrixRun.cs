@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
@@ -15,6 +16,7 @@ using GitOpsKafka.Tests.Simulation.Operations;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 using GitOpsKafka.Tests.Support.Generated.Model.Oracles;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Matrix;
 
@@ -52,7 +54,8 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
     private IEnumerable<KubeObject> Records =>
         cluster
             .All(ResourceType.KafkaOperations)
-            .Where(record => record.Text("spec", "type") is not ("user-history" or "approval"));
+            .Where(record => record.Text("spec", "type") != "user-history")
+            .Where(record => operation.IsApproval || record.Text("spec", "type") != "approval");
 
     /// <summary>The times of the effects. Only Kafka knows whether a request that it has accepted has changed anything.</summary>
     private IEnumerable<TimeSpan> Effects =>
@@ -120,12 +123,15 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
         {
             await cluster.Platform.WaitAsync(TimeSpan.FromSeconds(2));
             Observe();
-            var isHeld = operation.Release is not null && _faults.Now - _startedAt < SuspensionTime - FetchTime / 3;
+            var mustWait = operation.Release is not null || operation.IsApproval;
+            var isHeld = mustWait && _faults.Now - _startedAt < SuspensionTime - FetchTime / 3;
             if (!isHeld)
                 operation.Release?.Invoke(cluster);
             if (_resumeAt < _faults.Now)
                 await SuspendAsync(isSuspended: false);
             await ApproveFinalizationAsync();
+            if (operation.IsApproval && !isHeld)
+                await ApproveChangeAsync();
             // The revert of a final migration is blocked, and the status names this remedy.
             if (!_hasUndoneRevert && FindCluster()?.FindTrueCondition("Blocked")?.Reason == "ModeChange")
             {
@@ -159,6 +165,16 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
             && live.Annotation("gitopskafka.io/approve") is null
         )
             await AnnotateAsync(live, "approve", $"{live.At("status", "approval", "result")} until 2099-01-01");
+    }
+
+    private async Task ApproveChangeAsync()
+    {
+        if (
+            cluster.Kubernetes.Store.Find(ResourceKinds.ObjectOf(operation.Resource))?.Object is { } live
+            && live.FindTrueCondition("Blocked")?.Reason == NeededApproval.Code
+            && live.Annotation(MetadataKeys.Approve) is null
+        )
+            await SimulatedApprover.ApproveAsync(cluster.Kubernetes, operation.Resource);
     }
 
     private async Task DisturbAsync()
@@ -246,7 +262,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
     {
         var results = cluster
             .Platform.Events.OfType<PlatformEvent.OperationDecided>()
-            .Where(decided => decided.Decision != "Approved" && !decided.Operation.Contains("/approval-"))
+            .Where(decided => decided.Decision != "Approved")
             .DistinctBy(decided => decided.EventId)
             .ToLookup(decided => $"{decided.Operation} {decided.Attempt}", decided => decided.Decision);
         foreach (var record in Records)
@@ -292,6 +308,8 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
             yield return new Failure("the operation has not succeeded exactly once", detail);
         if (phases is ["Succeeded", ..] && !_wasAchieved)
             yield return new Failure("the servers contradict a success", detail);
+        if (operation.IsApproval && !mayStop && EffectCount == 0)
+            yield return new Failure("the approved change was not applied", detail);
         if (operation.IsAtomic && EffectCount > 1)
             yield return new Failure("an effect was repeated", detail);
         if (operation.IsAtomic && EffectCount > 0 && !phases.Intersect(["Succeeded", "Unconfirmed"]).Any())

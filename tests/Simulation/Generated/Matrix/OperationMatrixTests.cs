@@ -1,5 +1,7 @@
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Simulation.Operations;
+using GitOpsKafka.Tests.Simulation.Users;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Platform;
 using Xunit.Abstractions;
@@ -13,11 +15,36 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Matrix;
 public sealed class OperationMatrixTests(ITestOutputHelper output)
 {
     /// <summary>It is coprime to the number of disturbances, so that the sample has each of them.</summary>
-    private const int SampleStride = 29;
+    private const int SampleStride = 37;
 
     private static readonly string[] PhaseWrites = ["apply KafkaOperation", "apply KafkaCluster"];
 
+    /// <summary>The types that the matrix cannot run, each with the test that covers it.</summary>
+    private static readonly (string Type, string Test)[] Omitted =
+    [
+        // It starts after the deletion of its resource and its cluster, so there is no request to revert, and no
+        // resource to suspend, rename or recreate.
+        ("user-removal", nameof(RetainedAccessTests.User_of_a_lost_cluster_is_removed_from_its_successor)),
+        // Its record only stores state and is finished from the start, so it has no phases.
+        (
+            "user-history",
+            nameof(DeletedCertificateTests.Deletion_with_kubectl_revokes_the_certificate_of_a_user_that_Git_declares)
+        ),
+    ];
+
     public static TheoryData<string> Parts => CampaignRunner.Parts(2);
+
+    [Fact]
+    public void Each_registered_type_is_in_the_matrix_or_has_another_test()
+    {
+        var registered = OperationType.Registered.Select(type => type.Name).Distinct();
+        var covered = MatrixOperation
+            .All.Where(operation => !operation.Converges)
+            .Select(operation => operation.Type)
+            .Concat(Omitted.Select(omitted => omitted.Type));
+
+        Assert.Equal(registered.Order(StringComparer.Ordinal).ToList(), covered.Order(StringComparer.Ordinal).ToList());
+    }
 
     [Theory]
     [MemberData(nameof(Parts))]
