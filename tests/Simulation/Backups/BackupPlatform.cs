@@ -68,17 +68,20 @@ internal sealed class BackupPlatform
 
     public SimulationEnvironment Environment { get; } = new(new Random(1)) { MonitorsBackups = true };
 
+    /// <summary>Whether the first commit has a backup. Polling it slows a simulation down.</summary>
+    public bool HasBackup { get; init; } = true;
+
     public SimulatedBackupPod BackupPod => Environment.Backups.Of(BackupKey);
 
     public SimulatedBackupPod RestorePod => Environment.Backups.Of(RestoreKey);
 
     public IEnumerable<PlatformEvent> Events => Environment.EventLog.Records.Select(record => record.Event);
 
-    /// <summary>Runs a scenario after the first commit, with the cluster and the backup, has been applied.</summary>
+    /// <summary>Runs a scenario after the first commit, with the cluster and any backup, has been applied.</summary>
     /// <param name="isInstalled">Whether the objects of an installation and the backup's Secret exist.</param>
     public void Run(Func<Task> scenario, bool isInstalled = true)
     {
-        Push(_files.Add("backup.yaml", BackupYaml));
+        Push(HasBackup ? _files.Add("backup.yaml", BackupYaml) : _files);
         new SimulationLoop(Environment.Clock, SimulationLimits.Strict).Run(async () =>
         {
             if (isInstalled)

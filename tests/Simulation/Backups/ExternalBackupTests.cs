@@ -32,7 +32,7 @@ public sealed class ExternalBackupTests
 
     private static readonly ResourceKey Key = ResourceKey.Of(KafkaBackup.KindName, "streaming", "legacy");
 
-    private readonly BackupPlatform _platform = new();
+    private readonly BackupPlatform _platform = new() { HasBackup = false };
 
     [Fact]
     public void Pod_of_a_suspended_backup_receives_the_switch_to_Observe() =>

@@ -17,7 +17,7 @@ public sealed class GuardedBackupTests
     private static readonly ResourceKey Topic = GuardedPlatform.Topic;
     private static readonly ResourceKey Backup = ResourceKey.Of(BackupKey.Kind, "streaming", "main");
 
-    private readonly BackupPlatform _platform = new();
+    private readonly BackupPlatform _platform = new() { HasBackup = false };
 
     private SimulatedTopics Topics => _platform.Environment.Kafka.Cluster(GuardedPlatform.Cluster).Topics;
 

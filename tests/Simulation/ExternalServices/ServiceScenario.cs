@@ -11,7 +11,7 @@ namespace GitOpsKafka.Tests.Simulation.ExternalServices;
 /// </summary>
 public abstract class ServiceScenario
 {
-    private protected BackupPlatform Platform { get; } = new();
+    private protected BackupPlatform Platform { get; } = new() { HasBackup = false };
 
     protected static string Manifest(ResourceKey key, string spec) =>
         $$"""

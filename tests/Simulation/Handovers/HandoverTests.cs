@@ -17,7 +17,7 @@ public sealed class HandoverTests
     /// <summary>The seconds between two commits. A short one interrupts the previous handover.</summary>
     private static readonly double[] Pauses = [0.1, 0.3, 1, 3, 40];
 
-    private readonly BackupPlatform _platform = new();
+    private readonly BackupPlatform _platform = new() { HasBackup = false };
 
     public static TheoryData<int> Seeds { get; } =
     [.. Enumerable.Range(1, Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 40 : 4)];

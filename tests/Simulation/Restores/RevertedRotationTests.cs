@@ -9,9 +9,8 @@ namespace GitOpsKafka.Tests.Simulation.Restores;
 public sealed class RevertedRotationTests : ServiceScenario
 {
     private const string ClusterSpec =
-        "version: '4.2.1', brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}, "
+        "version: '4.2.1', brokers: {replicas: 1, storage: {volumes: [{id: 0, size: 10Gi}]}}, "
         + "internalTls: true, authorization: {type: simple}, "
-        + "controllers: {replicas: 1, storage: {volumes: [{id: 0, size: 10Gi}]}}, "
         + "listeners: [{name: login, port: 9093, tls: false, authentication: {type: scram-sha-512}}, "
         + "{name: mutual, port: 9094, tls: true, authentication: {type: mtls}}]";
 

@@ -13,7 +13,7 @@ namespace GitOpsKafka.Tests.Simulation.Users;
 
 public sealed class LostPasswordTests
 {
-    private readonly BackupPlatform _platform = new();
+    private readonly BackupPlatform _platform = new() { HasBackup = false };
 
     [Theory]
     [InlineData("{type: scram-sha-512}")]

@@ -8,7 +8,7 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 /// <summary>A setting that kubectl adds to a resource from Git stays there, but Kafka does not have it.</summary>
 public sealed class ForeignFieldTests
 {
-    private readonly BackupPlatform _platform = new();
+    private readonly BackupPlatform _platform = new() { HasBackup = false };
 
     [Theory]
     [InlineData("partitions: 1, config: {retention.ms: 120000}", null)]

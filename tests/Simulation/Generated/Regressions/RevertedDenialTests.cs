@@ -33,7 +33,7 @@ public sealed class RevertedDenialTests
     [Fact]
     public void Revert_stops_a_cluster_update_that_waits_for_a_Secret()
     {
-        var platform = new BackupPlatform();
+        var platform = new BackupPlatform { HasBackup = false };
         var installed = new ClusterManifest("orders", 0, 1, "4.2.1", ImmutableSortedDictionary<string, string>.Empty)
         {
             Security = OpenCluster.LinesWithoutListeners,

@@ -7,7 +7,7 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 /// <summary>A request that survives a crash must not do what a revert cannot undo.</summary>
 public sealed class StaleRequestTests
 {
-    private readonly BackupPlatform _platform = new();
+    private readonly BackupPlatform _platform = new() { HasBackup = false };
 
     /// <summary>The changed kind, the topic's fields, the cluster's retention, and the start of the effect.</summary>
     public static TheoryData<string, string, string?, string> Updates { get; } =

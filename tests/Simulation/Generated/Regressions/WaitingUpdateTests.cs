@@ -24,7 +24,7 @@ public sealed class WaitingUpdateTests
 
         """;
 
-    private readonly BackupPlatform _platform = new();
+    private readonly BackupPlatform _platform = new() { HasBackup = false };
 
     [Fact]
     public void Revert_during_a_restart_of_the_reconciler_ends_the_update() =>
