@@ -72,7 +72,7 @@ public sealed class OperationRaceTests
     public void Finalization_whose_approval_is_withdrawn_waits_for_a_new_one() =>
         OperatedCluster.Run($"version: 4.2.1, upgrade: {{finalize: Manual}}, {Spec}", async cluster =>
         {
-            await cluster.PushAsync($"version: 4.3.1, upgrade: {{finalize: Manual, soak: 20m}}, {Spec}");
+            await cluster.PushAsync($"version: 4.3.1, upgrade: {{finalize: Manual, soak: 10m}}, {Spec}");
             await cluster.WaitUntilAsync(() => cluster.Status.Contains("FinalizeNotApproved"));
             await cluster.AnnotateAsync("gitopskafka.io/approve", "finalize=4.3.1 until 2025-12-31");
             await cluster.WaitAsync(minutes: 2);
@@ -81,7 +81,7 @@ public sealed class OperationRaceTests
             await cluster.ApproveAsync("finalize=4.3.1");
             await cluster.WaitUntilAsync(() => cluster.Status.Contains("soak"));
             await cluster.AnnotateAsync("gitopskafka.io/approve", "finalize=4.4.0 until 2099-01-01");
-            await cluster.WaitAsync(minutes: 40);
+            await cluster.WaitAsync(minutes: 20);
             Assert.False(IsFinalized(cluster));
 
             await cluster.AnnotateAsync("gitopskafka.io/approve", "finalize=4.3.1 until 2099-02-01");

@@ -96,7 +96,8 @@ public sealed class CombinedNodeTests
                 await platform.WaitAsync(TimeSpan.FromSeconds(1));
             await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, "true"));
             await platform.WaitAsync(TimeSpan.FromSeconds(5));
-            await CommitAndWaitAsync(platform, Nodes(3));
+            await PushAsync(platform, Nodes(3));
+            await platform.WaitAsync(TimeSpan.FromMinutes(20));
             Assert.Contains(monitor.Live.Status.Voters!, voter => voter < 3);
 
             await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, null));
@@ -182,15 +183,13 @@ public sealed class CombinedNodeTests
             return true;
         });
 
-    private static async Task CommitAndWaitAsync(SimulatedPlatform platform, ManifestSet manifests)
-    {
-        await platform.PushAsync(new HistoryStep("change the nodes", manifests.ToFiles()));
-        await platform.WaitAsync(TimeSpan.FromMinutes(20));
-    }
+    private static Task<string> PushAsync(SimulatedPlatform platform, ManifestSet manifests) =>
+        platform.PushAsync(new HistoryStep("change the nodes", manifests.ToFiles()));
 
     private static async Task CommitAsync(SimulatedPlatform platform, ManifestSet manifests)
     {
-        await CommitAndWaitAsync(platform, manifests);
+        await PushAsync(platform, manifests);
+        Assert.True(await platform.SettleAsync(), "The platform did not come to rest.");
         var cluster = (await platform.SnapshotAsync()).Get(ObjectName.Of(Cluster));
         Assert.True(
             cluster.Condition("Ready").Text("status") == "True" && !cluster.HasCondition("Blocked"),

@@ -231,7 +231,8 @@ public sealed class SecurityChangeTests
         {
             await platform.CauseAsync(new Incident.ResourceAnnotated(User, MetadataKeys.Suspend, "true"));
             await PushAsync(platform, Plain(Dedicated));
-            await platform.WaitAsync(TimeSpan.FromHours(1));
+            // The progress deadline of 10 minutes expires twice.
+            await platform.WaitAsync(TimeSpan.FromMinutes(25));
             Assert.Contains("the ACLs of user checkout to be removed", $"{monitor.Live.At("status")}");
             Assert.True(monitor.Admits("stranger"));
 
