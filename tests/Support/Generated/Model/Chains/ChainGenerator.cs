@@ -42,8 +42,11 @@ internal static class ChainGenerator
     /// Returns a short history for each move, platform and kind of target, such as
     /// <c>move-rename-external-KafkaTopic</c>. A move that needs an earlier commit follows a rename.
     /// </summary>
-    public static IEnumerable<GeneratedHistory> ForEachMove() =>
-        from move in Move.All
+    public static IEnumerable<GeneratedHistory> ForEachMove() => ForMoves(Move.All);
+
+    /// <summary>Returns the part of <see cref="ForEachMove"/> that plays these moves.</summary>
+    public static IEnumerable<GeneratedHistory> ForMoves(IEnumerable<Move> moves) =>
+        from move in moves
         from platform in ChainPlatforms.Smallest
         where (platform.Name == "replicated") == move.Name.StartsWith("lose-", StringComparison.Ordinal)
         from recipe in RecipesOf(move, platform.Name, platform.Tree).DistinctBy(recipe => recipe.Name)
