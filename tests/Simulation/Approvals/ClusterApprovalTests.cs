@@ -17,7 +17,7 @@ public sealed class ClusterApprovalTests
     private const string Required = "ApprovalRequired";
 
     [Theory]
-    [InlineData("log.retention.ms: 3600000")]
+    [SoakData("log.retention.ms: 3600000")]
     [InlineData("log.retention.hours: 1")]
     public void Lower_default_needs_nothing_if_only_empty_or_compacted_topics_inherit_it(string line) =>
         Run(async platform =>
@@ -158,7 +158,7 @@ public sealed class ClusterApprovalTests
         });
 
     [Theory]
-    [InlineData("1209600000", "1209600000", true)]
+    [SoakData("1209600000", "1209600000", true)]
     [InlineData("1209600000", Hour, false)]
     [InlineData("replicas: 4", "replicas: 3", false)]
     public void Cluster_outside_Git_returns_only_with_its_retention_and_its_brokers(

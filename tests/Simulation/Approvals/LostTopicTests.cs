@@ -12,7 +12,7 @@ namespace GitOpsKafka.Tests.Simulation.Approvals;
 public sealed class LostTopicTests
 {
     [Theory]
-    [InlineData(true)]
+    [SoakData(true)]
     [InlineData(false)]
     public void Deleted_topic_stays_missing_across_restarts_until_its_loss_is_accepted(bool isApprovedInGit) =>
         Run(async platform =>
@@ -49,7 +49,7 @@ public sealed class LostTopicTests
         });
 
     [Theory]
-    [InlineData(Month)]
+    [SoakData(Month)]
     [InlineData("-1")]
     public void Topic_that_a_client_has_recreated_is_lost_and_one_approval_adopts_it(string retention) =>
         Run(async platform =>
@@ -155,7 +155,7 @@ public sealed class LostTopicTests
         });
 
     [Theory]
-    [InlineData("volumes: [{id: 0, size: 10Gi}]", "ephemeral: true")]
+    [SoakData("volumes: [{id: 0, size: 10Gi}]", "ephemeral: true")]
     [InlineData("  version:", "  allowDataLoss: true\n  version:")]
     public void Topic_of_a_throwaway_cluster_is_recreated(string line, string replacement) =>
         Run(async platform =>

@@ -76,7 +76,7 @@ public sealed class MirrorRetentionTests
 
     [Theory]
     [InlineData(true)]
-    [InlineData(false)]
+    [SoakData(false)]
     public void Mirror_waits_while_a_topic_would_inherit_a_shorter_retention(bool declaresTopic) =>
         Run(async platform =>
         {
@@ -106,7 +106,7 @@ public sealed class MirrorRetentionTests
 
     [Theory]
     [InlineData("retention.ms", "-1")]
-    [InlineData("retention.bytes", "-1")]
+    [SoakData("retention.bytes", "-1")]
     public void Running_mirror_reports_a_copy_that_expires_earlier_until_a_manifest_decides(
         string key,
         string raised

@@ -26,7 +26,7 @@ public sealed class OmittedModeTests
 
     [Theory]
     [InlineData(null, false)]
-    [InlineData("Observe", false)]
+    [SoakData("Observe", false)]
     [InlineData("Manage", true)]
     public void Server_without_a_mode_is_managed_only_if_it_was_before(string? earlier, bool isManaged) =>
         GuardedPlatform.Run(async platform =>

@@ -81,7 +81,7 @@ public sealed class SettingApprovalTests
 
     [Theory]
     [InlineData(true)]
-    [InlineData(false)]
+    [SoakData(false)]
     public void Dropped_line_is_approved_afterward(bool isInGit) =>
         Run(async platform =>
         {
@@ -105,7 +105,7 @@ public sealed class SettingApprovalTests
     [Theory]
     [InlineData($"retention.ms={Day}{Until}")]
     [InlineData($"retention.ms={Hour} until 2025-12-31")]
-    [InlineData($"delete{Until}")]
+    [SoakData($"delete{Until}")]
     public void Approval_of_another_result_or_an_expired_one_allows_nothing(string value) =>
         Run(async platform =>
         {
@@ -182,7 +182,7 @@ public sealed class SettingApprovalTests
 
     [Theory]
     [InlineData("compact", 5, 2)]
-    [InlineData("compact", 0, 4)]
+    [SoakData("compact", 0, 4)]
     [InlineData("delete", 5, 4)]
     public void More_partitions_wait_only_in_a_compacted_topic_with_records(
         string policy,

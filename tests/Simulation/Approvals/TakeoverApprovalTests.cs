@@ -35,8 +35,8 @@ public sealed class TakeoverApprovalTests
 
     [Theory]
     [InlineData("export", $"{Generated}, {ReadsLedger}", "export, which loses its password;")]
-    [InlineData("export", $"{Provided}, {ReadsLedger}", "export, which loses its password;")]
-    [InlineData("export", "authentication: {type: mtls}", "export, which loses its password and 1 ACL (allow Read on")]
+    [SoakData("export", $"{Provided}, {ReadsLedger}", "export, which loses its password;")]
+    [SoakData("export", "authentication: {type: mtls}", "export, which loses its password and 1 ACL (allow Read on")]
     [InlineData("export", "quotas: {requestPercentage: 5}", "export, which loses 1 ACL (allow Read on")]
     [InlineData("export_alt", Graceful, "export_alt, which loses its password and 1 ACL")]
     public void Takeover_writes_nothing_until_it_is_approved(string name, string spec, string message) =>
@@ -61,7 +61,7 @@ public sealed class TakeoverApprovalTests
         });
 
     [Theory]
-    [InlineData(ReadsLedger)]
+    [SoakData(ReadsLedger)]
     [InlineData($"{Provided}, {ReadsLedger}")]
     public void Adoption_that_takes_nothing_away_needs_no_approval(string spec) =>
         RunWithPrincipal("export", async platform =>
@@ -77,7 +77,7 @@ public sealed class TakeoverApprovalTests
 
     [Theory]
     [InlineData("export", ReadsLedger, $"{Generated}, {ReadsLedger}")]
-    [InlineData("export_alt", Generated, Graceful)]
+    [SoakData("export_alt", Generated, Graceful)]
     public void Edit_that_takes_over_a_password_waits_and_a_revert_cancels_it(string name, string spec, string next) =>
         RunWithPrincipal(name, async platform =>
         {
@@ -141,7 +141,7 @@ public sealed class TakeoverApprovalTests
 
     [Theory]
     [InlineData(true)]
-    [InlineData(false)]
+    [SoakData(false)]
     public void Removed_ACL_does_not_wait_with_another_credential_type(bool isApproved) =>
         RunWithPrincipal("other", async platform =>
         {

@@ -13,7 +13,7 @@ public sealed class WaitingChangeTests
 {
     [Theory]
     [InlineData(MetadataKeys.Paused, "remove the annotation gitopskafka.io/paused")]
-    [InlineData(MetadataKeys.Suspend, "gitopskafka resume kafkacluster/orders")]
+    [SoakData(MetadataKeys.Suspend, "gitopskafka resume kafkacluster/orders")]
     public void Upgrade_shows_its_pause_and_then_its_soak(string annotation, string remedy) =>
         OperatedCluster.Run(SpecOf("4.2.1"), async cluster =>
         {

@@ -23,10 +23,10 @@ public sealed class GuardedBackupTests
 
     [Theory]
     [InlineData(RestorePhase.Completed, true, null)]
-    [InlineData(RestorePhase.Completed, false, "TopicLost")]
+    [SoakData(RestorePhase.Completed, false, "TopicLost")]
     [InlineData(RestorePhase.Failed, true, "TopicLost")]
     [InlineData(RestorePhase.Completed, true, "TopicLost", "ledger")]
-    [InlineData(RestorePhase.Completed, true, null, "refunds")]
+    [SoakData(RestorePhase.Completed, true, null, "refunds")]
     public void Only_a_successful_restore_of_a_lost_topic_ends_the_report(
         RestorePhase phase,
         bool isCreated,
@@ -68,7 +68,7 @@ public sealed class GuardedBackupTests
 
     [Theory]
     [InlineData(true)]
-    [InlineData(false)]
+    [SoakData(false)]
     public void Retention_that_the_store_holds_back_waits_for_its_approval(bool isApprovedInGit) =>
         _platform.Run(async () =>
         {

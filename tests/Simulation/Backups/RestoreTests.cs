@@ -242,7 +242,7 @@ public sealed class RestoreTests
         });
 
     [Theory]
-    [InlineData("")]
+    [SoakData("")]
     [InlineData("  template: {labels: {team: payments}}\n")]
     public void Restore_inherits_the_identity_and_the_image_of_its_backup(string template) =>
         _platform.Run(async () =>

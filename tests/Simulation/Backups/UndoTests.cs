@@ -49,7 +49,7 @@ public sealed class UndoTests
 
     [Theory]
     [InlineData("KafkaRestore")]
-    [InlineData("KafkaTopic")]
+    [SoakData("KafkaTopic")]
     public void Resources_wait_for_the_restore_of_their_commit_whichever_event_is_late(string lateKind) =>
         _platform.Run(async () =>
         {
@@ -173,8 +173,8 @@ public sealed class UndoTests
 
     [Theory]
     [InlineData("  topics: {exclude: [orders.v1]}\n", true)]
-    [InlineData("  suspend: true\n", true)]
-    [InlineData("  topics: {include: [payments.v1]}\n", false)]
+    [SoakData("  suspend: true\n", true)]
+    [SoakData("  topics: {include: [payments.v1]}\n", false)]
     [InlineData(null, false)]
     public void Only_an_explicit_change_of_the_backup_gives_up_a_failed_checkpoint(string? spec, bool isDeleted) =>
         _platform.Run(async () =>

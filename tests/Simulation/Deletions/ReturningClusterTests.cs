@@ -19,7 +19,7 @@ public sealed class ReturningClusterTests
     private static ManifestSet Nothing => Baselines.Get("source").Manifests;
 
     [Theory]
-    [InlineData("scram-sha-512", "password")]
+    [SoakData("scram-sha-512", "password")]
     [InlineData("mtls", "user.crt")]
     public void Revert_restores_the_same_topic_CAs_and_credential(string authentication, string field)
     {
@@ -127,7 +127,7 @@ public sealed class ReturningClusterTests
     }
 
     [Theory]
-    [InlineData(false)]
+    [SoakData(false)]
     [InlineData(true)]
     public void Removal_satisfies_every_oracle(bool isReverted)
     {

@@ -11,7 +11,7 @@ public sealed class SharedDelayTests : ServiceScenario
 
     [Theory]
     [InlineData("deletionDelay: 8m", "")]
-    [InlineData("", "deletionDelay: 8m")]
+    [SoakData("", "deletionDelay: 8m")]
     [InlineData("deletionDelay: 1m", "deletionDelay: 8m")]
     public void Longest_delay_of_both_servers_applies(string older, string younger) =>
         Platform.Run(async () =>

@@ -15,10 +15,10 @@ public sealed class WaitingDeletionTests
     [InlineData(true, true, false)]
     [InlineData(true, false, true)]
     [InlineData(true, false, false)]
-    [InlineData(false, true, true)]
+    [SoakData(false, true, true)]
     [InlineData(false, true, false)]
     [InlineData(false, false, true)]
-    [InlineData(false, false, false)]
+    [SoakData(false, false, false)]
     public void Wait_of_a_deletion_is_followed_by_a_fetch(bool isReverted, bool isQueued, bool hasStatus) =>
         Run(async group =>
         {

@@ -36,7 +36,7 @@ public sealed class EventClusterTests
     private readonly ManagedInstallation _installation = new();
 
     [Theory]
-    [InlineData(0)]
+    [SoakData(0)]
     [InlineData(4)]
     public void New_installation_creates_its_event_cluster_and_has_a_complete_audit_log(int metadataLagSeconds)
     {
@@ -63,7 +63,7 @@ public sealed class EventClusterTests
     }
 
     [Theory]
-    [InlineData(false, false)]
+    [SoakData(false, false)]
     [InlineData(true, true)]
     public void Reverting_a_broken_configuration_repairs_the_event_cluster_while_it_is_down(
         bool removesFile,
@@ -147,8 +147,8 @@ public sealed class EventClusterTests
 
     [Theory]
     [InlineData("KafkaCluster", true)]
-    [InlineData("KafkaCluster", false)]
-    [InlineData("KafkaTopic", true)]
+    [SoakData("KafkaCluster", false)]
+    [SoakData("KafkaTopic", true)]
     [InlineData("KafkaTopic", false)]
     public void Irreversible_update_that_has_waited_is_followed_by_a_fetch(string kind, bool isReverted)
     {

@@ -14,7 +14,7 @@ public sealed class ConnectorRenameTests : ServiceScenario
     private IEnumerable<string> Connectors => Platform.Environment.Connects.Group(Legacy).Connectors.Keys;
 
     [Theory]
-    [InlineData("config: {table: orders}")]
+    [SoakData("config: {table: orders}")]
     [InlineData("config: {table: orders, batch.size: 500}")]
     public void Rename_waits_for_the_approval_and_a_revert_cancels_it(string spec) =>
         Platform.Run(async () =>

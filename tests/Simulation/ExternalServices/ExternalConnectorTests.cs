@@ -59,7 +59,7 @@ public sealed class ExternalConnectorTests : ServiceScenario
 
     [Theory]
     [InlineData("********")]
-    [InlineData("••••••••")]
+    [SoakData("••••••••")]
     public void Missing_or_masked_preserved_value_blocks_the_write(string mask) =>
         Platform.Run(async () =>
         {
@@ -166,7 +166,7 @@ public sealed class ExternalConnectorTests : ServiceScenario
         });
 
     [Theory]
-    [InlineData("Observe", false)]
+    [SoakData("Observe", false)]
     [InlineData("Manage", false)]
     [InlineData("Observe", true)]
     public void Observed_connector_can_be_deleted_only_after_Manage_has_adopted_it(string firstMode, bool isAdopted) =>

@@ -109,7 +109,7 @@ public sealed class ExternalSubjectTests : ServiceScenario
 
     [Theory]
     [InlineData("Observe")]
-    [InlineData("Manage")]
+    [SoakData("Manage")]
     public void Observed_subject_can_be_deleted_only_after_Manage_has_adopted_it(string firstMode) =>
         Platform.Run(async () =>
         {

@@ -178,9 +178,9 @@ public sealed class OffsetRequestTests : ServiceScenario
 
     [Theory]
     [InlineData(null)]
-    [InlineData("Waiting")]
+    [SoakData("Waiting")]
     [InlineData("Running")]
-    [InlineData("Succeeded")]
+    [SoakData("Succeeded")]
     public void Each_value_of_the_annotation_restarts_once(string? crashAfter) =>
         Platform.Run(async () =>
         {

@@ -13,7 +13,7 @@ public sealed class RejectedManifestTests : ServiceScenario
 
     [Theory]
     [InlineData(403)]
-    [InlineData(422)]
+    [SoakData(422)]
     public void Rejection_by_the_api_server_is_in_the_status_until_the_commit_is_reverted(int code) =>
         Platform.Run(async () =>
         {

@@ -27,7 +27,7 @@ public sealed class SchemaIdTests : ServiceScenario
 
     [Theory]
     [InlineData(Own)]
-    [InlineData(External)]
+    [SoakData(External)]
     public void Empty_registry_gets_no_schema_until_it_is_restored(string kind) => Run(kind, async () =>
         {
             var restore = Registry.LoseData();
@@ -55,7 +55,7 @@ public sealed class SchemaIdTests : ServiceScenario
         });
 
     [Theory]
-    [InlineData(Own)]
+    [SoakData(Own)]
     [InlineData(External)]
     public void Id_of_a_removed_schema_is_not_assigned_again_until_its_loss_is_accepted(string kind) =>
         Run(kind, async () =>
@@ -79,7 +79,7 @@ public sealed class SchemaIdTests : ServiceScenario
 
     [Theory]
     [InlineData(Own)]
-    [InlineData(External)]
+    [SoakData(External)]
     public void Loss_is_accepted_only_by_an_approval_that_the_reconciler_has_seen_arrive(string kind) =>
         Run(kind, async () =>
         {
@@ -100,7 +100,7 @@ public sealed class SchemaIdTests : ServiceScenario
         });
 
     [Theory]
-    [InlineData(Own)]
+    [SoakData(Own)]
     [InlineData(External)]
     public void Backup_that_lacks_only_the_id_of_a_removed_schema_is_a_loss(string kind) => Run(kind, async () =>
         {
@@ -120,7 +120,7 @@ public sealed class SchemaIdTests : ServiceScenario
 
     [Theory]
     [InlineData(Own)]
-    [InlineData(External)]
+    [SoakData(External)]
     public void Schemas_that_are_recreated_during_a_loss_are_not_registered(string kind) => Run(kind, async () =>
         {
             Registry.LoseData();
@@ -132,7 +132,7 @@ public sealed class SchemaIdTests : ServiceScenario
         });
 
     [Theory]
-    [InlineData(Own)]
+    [SoakData(Own)]
     [InlineData(External)]
     public void Each_value_of_the_annotation_accepts_one_loss(string kind) => Run(kind, async () =>
         {
@@ -176,7 +176,7 @@ public sealed class SchemaIdTests : ServiceScenario
 
     [Theory]
     [InlineData(Own)]
-    [InlineData(External)]
+    [SoakData(External)]
     public void Ready_is_unknown_during_an_outage_without_any_change(string kind) => Run(kind, async () =>
         {
             var requests = EventsOf<PlatformEvent.ChangeRequested>(Orders).Count();
@@ -193,7 +193,7 @@ public sealed class SchemaIdTests : ServiceScenario
         });
 
     [Theory]
-    [InlineData(Own)]
+    [SoakData(Own)]
     [InlineData(External)]
     public void Subject_that_is_deleted_during_an_outage_is_drift(string kind) => Run(kind, async () =>
         {
@@ -246,7 +246,7 @@ public sealed class SchemaIdTests : ServiceScenario
     private static string Text(string doc) => $$"""{"type":"string","doc":"{{doc}}"}""";
 
     [Theory]
-    [InlineData(Own)]
+    [SoakData(Own)]
     [InlineData(External)]
     public void Used_or_expired_approval_accepts_no_loss(string kind) => Run(kind, async () =>
         {

@@ -22,7 +22,7 @@ public sealed class SchemaReferenceTests : ServiceScenario
 
     [Theory]
     [InlineData(Own)]
-    [InlineData(External)]
+    [SoakData(External)]
     public void Reference_follows_its_Schema_through_changes_and_a_revert(string kind) => Run(kind, async () =>
         {
             await CommitChainAsync(order: "a", city: "a");
@@ -44,7 +44,7 @@ public sealed class SchemaReferenceTests : ServiceScenario
         });
 
     [Theory]
-    [InlineData(Own)]
+    [SoakData(Own)]
     [InlineData(External)]
     public void Missing_version_is_named_until_the_reference_omits_it(string kind) => Run(kind, async () =>
         {
@@ -60,7 +60,7 @@ public sealed class SchemaReferenceTests : ServiceScenario
 
     [Theory]
     [InlineData(Own)]
-    [InlineData(External)]
+    [SoakData(External)]
     public void Reference_waits_for_its_Schema_and_ignores_the_versions_of_other_clients(string kind) =>
         Run(kind, async () =>
         {
@@ -78,7 +78,7 @@ public sealed class SchemaReferenceTests : ServiceScenario
         });
 
     [Theory]
-    [InlineData(Own)]
+    [SoakData(Own)]
     [InlineData(External)]
     public void Schema_waits_while_the_schema_that_it_follows_is_rejected(string kind) => Run(kind, async () =>
         {
@@ -94,7 +94,7 @@ public sealed class SchemaReferenceTests : ServiceScenario
         });
 
     [Theory]
-    [InlineData(Own)]
+    [SoakData(Own)]
     [InlineData(External)]
     public void Reference_follows_an_ID_that_has_a_lower_version_after_a_hard_deletion(string kind) =>
         Run(kind, async () =>
@@ -112,7 +112,7 @@ public sealed class SchemaReferenceTests : ServiceScenario
 
     [Theory]
     [InlineData(Own)]
-    [InlineData(External)]
+    [SoakData(External)]
     public void Schemas_that_kubectl_manages_are_registered_in_order(string kind) => Run(kind, async () =>
         {
             foreach (var description in new[] { "a", "b" })

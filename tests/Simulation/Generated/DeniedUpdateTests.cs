@@ -9,7 +9,7 @@ public sealed class DeniedUpdateTests
 {
     [Theory]
     [InlineData("external-connect", "KafkaConnector", "connectorName")]
-    [InlineData("mirror", "KafkaMirror", "connectRef.name")]
+    [SoakData("mirror", "KafkaMirror", "connectRef.name")]
     public void Denial_of_an_update_is_reported_until_it_is_reverted(string baseline, string kind, string path)
     {
         var manifests = Baselines.Get(baseline).Manifests;

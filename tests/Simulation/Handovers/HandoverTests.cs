@@ -125,7 +125,7 @@ public sealed class HandoverTests
         });
 
     [Theory]
-    [InlineData(false)]
+    [SoakData(false)]
     [InlineData(true)]
     public void Deletion_with_kubectl_keeps_what_Git_declares(bool isReconcilerRestarted) =>
         _platform.Run(async () =>

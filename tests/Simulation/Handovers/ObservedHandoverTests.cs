@@ -7,7 +7,7 @@ namespace GitOpsKafka.Tests.Simulation.Handovers;
 public sealed class ObservedHandoverTests : ServiceScenario
 {
     [Theory]
-    [InlineData("KafkaConnector", "ExternalKafkaConnect", "connectRef", "class: TableSource, connectorName: export")]
+    [SoakData("KafkaConnector", "ExternalKafkaConnect", "connectRef", "class: TableSource, connectorName: export")]
     [InlineData("Schema", "ExternalSchemaRegistry", "schemaRegistryRef", "subject: export, schema: '\"string\"'")]
     public void Rename_completes_although_the_object_does_not_exist(
         string kind,

@@ -85,11 +85,7 @@ public sealed class AutoRebalanceTests
 
     [Theory]
     [InlineData("{after: 2m, mode: Recommend}", "", ActionState.Recommended)]
-    [InlineData(
-        "{after: 2m}",
-        ", rolling: {windows: [{days: [Sun], from: '03:00', to: '03:01'}]}",
-        ActionState.Waiting
-    )]
+    [SoakData("{after: 2m}", ", rolling: {windows: [{days: [Sun], from: '03:00', to: '03:01'}]}", ActionState.Waiting)]
     public void Skewed_leaders_stay_in_the_mode_Recommend_and_outside_the_windows(
         string policy,
         string rolling,

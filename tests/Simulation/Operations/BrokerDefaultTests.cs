@@ -13,10 +13,10 @@ public sealed class BrokerDefaultTests
 
     [Theory]
     [InlineData(1, "", "", 1, null)]
-    [InlineData(2, "", "", 2, null)]
+    [SoakData(2, "", "", 2, null)]
     [InlineData(4, "", "", 3, "2")]
-    [InlineData(3, "", ", replicationFactor: 2", 2, null)]
-    [InlineData(3, "", ", config: {min.insync.replicas: 1}", 3, "1")]
+    [SoakData(3, "", ", replicationFactor: 2", 2, null)]
+    [SoakData(3, "", ", config: {min.insync.replicas: 1}", 3, "1")]
     [InlineData(3, "min.insync.replicas: 1", "", 3, null)]
     [InlineData(3, "default.replication.factor: 2", "", 2, null)]
     public void New_topic_is_replicated_as_far_as_the_cluster_has_brokers(

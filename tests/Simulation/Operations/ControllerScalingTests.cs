@@ -33,7 +33,7 @@ public sealed class ControllerScalingTests
 
     [Theory]
     [InlineData(3)]
-    [InlineData(5)]
+    [SoakData(5)]
     public void Single_controller_grows_and_restarts_after_the_brokers(int count) =>
         OperatedCluster.Run(Spec(1), async cluster =>
         {

@@ -17,7 +17,7 @@ public sealed class DeletedPvcTests
     private const string LabelWait = "PVC data-0-orders-brokers-1 to have the label";
 
     [Theory]
-    [InlineData(true, false)]
+    [SoakData(true, false)]
     [InlineData(true, true)]
     [InlineData(false, false)]
     public void Broker_with_the_only_replica_is_neither_restarted_nor_evicted(bool isReplacement, bool hasCrashed) =>

@@ -71,9 +71,9 @@ public sealed class MigrationTests
         });
 
     [Theory]
-    [InlineData(MigrationPhase.StartingControllers)]
-    [InlineData(MigrationPhase.CopyingMetadata)]
-    [InlineData(MigrationPhase.MigratingBrokers)]
+    [SoakData(MigrationPhase.StartingControllers)]
+    [SoakData(MigrationPhase.CopyingMetadata)]
+    [SoakData(MigrationPhase.MigratingBrokers)]
     [InlineData(MigrationPhase.DualWrite)]
     public void Revert_rolls_back_and_a_second_migration_succeeds(MigrationPhase phase) =>
         Run(async cluster =>
@@ -95,7 +95,7 @@ public sealed class MigrationTests
 
     [Theory]
     [InlineData(MigrationPhase.CopyingMetadata)]
-    [InlineData(MigrationPhase.MigratingBrokers)]
+    [SoakData(MigrationPhase.MigratingBrokers)]
     public void Controller_that_loses_its_volume_votes_again(MigrationPhase phase) =>
         Run(async cluster =>
         {

@@ -9,7 +9,7 @@ public sealed class PoolTests
 
     [Theory]
     [InlineData("controllers")]
-    [InlineData("zookeeper")]
+    [SoakData("zookeeper")]
     public void Replaced_pool_moves_each_replica_once_and_leaves_nothing_behind(string quorum) =>
         OperatedCluster.Run(Spec(0, Pool("old", 100), quorum), async cluster =>
         {

@@ -43,7 +43,7 @@ public sealed class QuotaTests
         );
 
     [Theory]
-    [InlineData(false)]
+    [SoakData(false)]
     [InlineData(true)]
     public void Suspension_keeps_a_manual_quota_and_reports_it(bool isSource) =>
         OperatedCluster.Run($"{Brokers}, quotas: [{{user: <default>, producerByteRate: 1Mi}}]", async cluster =>

@@ -11,7 +11,7 @@ public sealed class RemountTests
         $"controllers: {{replicas: 1, {Storage}}}, brokers: {{replicas: 3, {Storage}}}, selfHealing: {{replaceAfter: 2m}}";
 
     [Theory]
-    [InlineData("brokers-1")]
+    [SoakData("brokers-1")]
     [InlineData("controllers-0", "brokers-1", "brokers-2")]
     public void Network_volumes_are_mounted_again_and_kept(params string[] names) =>
         OperatedCluster.Run(Spec, async cluster =>

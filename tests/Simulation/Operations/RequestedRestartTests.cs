@@ -8,7 +8,7 @@ namespace GitOpsKafka.Tests.Simulation.Operations;
 public sealed class RequestedRestartTests
 {
     [Theory]
-    [InlineData("brokers-0")]
+    [SoakData("brokers-0")]
     [InlineData("brokers-0 brokers-1 brokers-2")]
     public void Repeated_request_is_one_new_change_that_starts_promptly(string names) =>
         OperatedCluster.Run("brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}", async cluster =>

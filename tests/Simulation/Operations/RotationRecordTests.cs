@@ -39,7 +39,7 @@ public sealed class RotationRecordTests
 
     [Theory]
     [InlineData("{}")]
-    [InlineData("""{"rotation": {"gracePeriod": "1m"}}""")]
+    [SoakData("""{"rotation": {"gracePeriod": "1m"}}""")]
     public void Revert_to_an_earlier_value_keeps_the_credential(string authentication)
     {
         var initial = WrittenWorkloads.Patch(Secured, User, $$"""{"spec": {"authentication": {{authentication}} } }""");
@@ -117,7 +117,7 @@ public sealed class RotationRecordTests
     }
 
     [Theory]
-    [InlineData("cluster")]
+    [SoakData("cluster")]
     [InlineData("clients")]
     public void Rotation_of_a_CA_runs_until_the_new_one_issues(string kind) =>
         RecordedPlatform.Run("ca-rotation", Secured, async platform =>

@@ -12,7 +12,7 @@ public sealed class SuspendedWriteTests
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [SoakData(true)]
     public void Suspension_stops_a_scale_in(bool isSource) => OperatedCluster.Run(SpecOf(brokers: 4), async cluster =>
         {
             await cluster.PushAsync(SpecOf(brokers: 3));

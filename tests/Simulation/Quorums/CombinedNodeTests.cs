@@ -51,7 +51,7 @@ public sealed class CombinedNodeTests
 
     [Theory]
     [InlineData(1, 1)]
-    [InlineData(1, 3)]
+    [SoakData(1, 3)]
     [InlineData(3, 3)]
     public void Controllers_take_over_the_quorum(int nodes, int controllers) =>
         Run(Nodes(nodes, hasPool: true), async (platform, monitor) =>
@@ -69,7 +69,7 @@ public sealed class CombinedNodeTests
         });
 
     [Theory]
-    [InlineData(3)]
+    [SoakData(3)]
     [InlineData(6)]
     public void Revert_removes_the_controllers(int voters) => Run(Nodes(3), async (platform, monitor) =>
         {

@@ -19,8 +19,8 @@ public sealed class RevertedRotationTests : ServiceScenario
 
     [Theory]
     [InlineData("", 0, 1)]
-    [InlineData("", 1, 1)]
-    [InlineData(", rotation: {gracePeriod: 0s}", 0, 1)]
+    [SoakData("", 1, 1)]
+    [SoakData(", rotation: {gracePeriod: 0s}", 0, 1)]
     [InlineData(", rotation: {gracePeriod: 0s}", 0, 2)]
     public void Password_that_an_etcd_restore_brings_back_is_reported_and_never_set_again(
         string rotation,
@@ -62,9 +62,9 @@ public sealed class RevertedRotationTests : ServiceScenario
 
     [Theory]
     [InlineData("", false)]
-    [InlineData("", true)]
-    [InlineData(", rotation: {gracePeriod: 0s}", false)]
-    [InlineData(", rotation: {gracePeriod: 0s}", true)]
+    [SoakData("", true)]
+    [SoakData(", rotation: {gracePeriod: 0s}", false)]
+    [SoakData(", rotation: {gracePeriod: 0s}", true)]
     public void Recreated_user_keeps_its_password_after_an_etcd_restore(string rotation, bool wasRotated) =>
         Platform.Run(async () =>
         {
@@ -122,7 +122,7 @@ public sealed class RevertedRotationTests : ServiceScenario
         });
 
     [Theory]
-    [InlineData(false)]
+    [SoakData(false)]
     [InlineData(true)]
     public void Certificate_is_revoked_although_etcd_is_restored_during_its_grace_period(bool restartsWorker) =>
         Platform.Run(async () =>

@@ -33,9 +33,12 @@ public sealed class SecurityChangeTests
             ]),
     ];
 
+    public static TheoryData<SecurityPhase> RevertedPhases =>
+        Campaign.IsSoak ? Phases : [SecurityPhase.UsingTemporaryPorts, SecurityPhase.Permissive];
+
     [Theory]
     [InlineData(Dedicated, 6 * 6)]
-    [InlineData(Combined, 6 * 3)]
+    [SoakData(Combined, 6 * 3)]
     public void One_commit_secures_a_cluster_although_the_worker_is_killed_in_each_phase(string layout, int restarts)
     {
         var secured = Secured(layout);
@@ -92,7 +95,7 @@ public sealed class SecurityChangeTests
 
     [Theory]
     [InlineData("user")]
-    [InlineData("cluster")]
+    [SoakData("cluster")]
     public void Approved_enforcement_continues_within_seconds_after_another_commit(string edited)
     {
         var permissive = Secured(Combined, isPermissive: true);
@@ -128,7 +131,7 @@ public sealed class SecurityChangeTests
         Assert.True(seconds.Max() < 30, string.Join(", ", seconds));
     }
 
-    [Theory, MemberData(nameof(Phases))]
+    [Theory, MemberData(nameof(RevertedPhases))]
     public void Revert_restores_the_earlier_state(SecurityPhase phase) =>
         Run(Plain(Combined), async (platform, monitor) =>
         {
@@ -186,7 +189,7 @@ public sealed class SecurityChangeTests
     }
 
     [Theory]
-    [InlineData(Dedicated)]
+    [SoakData(Dedicated)]
     [InlineData(Combined)]
     public void Users_keep_their_acls_until_a_suspended_cluster_has_stopped_enforcing_them(string layout) =>
         Run(Secured(layout), async (platform, monitor) =>

@@ -16,7 +16,7 @@ public sealed class LostPasswordTests
     private readonly BackupPlatform _platform = new() { HasBackup = false };
 
     [Theory]
-    [InlineData("{type: scram-sha-512}")]
+    [SoakData("{type: scram-sha-512}")]
     [InlineData("{type: scram-sha-512, rotation: {gracePeriod: 5m} }")]
     public void Password_is_set_again_each_time_a_broker_of_a_rolling_restart_loses_it(string authentication) =>
         _platform.Run(async () =>

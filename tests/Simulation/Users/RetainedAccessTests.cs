@@ -17,7 +17,7 @@ public sealed class RetainedAccessTests
 
     [Theory]
     [InlineData("Retain", true)]
-    [InlineData("Delete", false)]
+    [SoakData("Delete", false)]
     public void Unreachable_cluster_outlasts_its_deleted_users_if_it_retains_them(string policy, bool waits)
     {
         var others = Baselines.Get("source").Manifests;

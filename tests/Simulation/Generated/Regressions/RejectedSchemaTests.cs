@@ -13,7 +13,7 @@ public sealed class RejectedSchemaTests
     private const string Number = """{"type": "number"}""";
 
     [Theory]
-    [InlineData("registry", "BACKWARD", 0)]
+    [SoakData("registry", "BACKWARD", 0)]
     [InlineData("external-registry", "BACKWARD", 0)]
     // A registry cannot test a schema under another level than NONE while the subject has that level.
     [InlineData("registry", "NONE", 2)]

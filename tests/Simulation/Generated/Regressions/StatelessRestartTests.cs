@@ -39,7 +39,7 @@ public sealed class StatelessRestartTests
 
     [Theory]
     [InlineData(0, true)]
-    [InlineData(1, false)]
+    [SoakData(1, false)]
     public void Plan_shows_the_restart_of_Connect_only_if_its_own_listener_moves(int listener, bool restarts)
     {
         const string Exceptions = """[{"rule": "KC-037", "owner": "shop", "reason": "move", "until": "2036-01-01"}]""";

@@ -41,7 +41,7 @@ public sealed class WaitingUpdateTests
 
     [Theory]
     [InlineData(true)]
-    [InlineData(false)]
+    [SoakData(false)]
     public void Suspension_ends_the_update_and_it_resumes_unless_it_was_reverted(bool isReverted) =>
         _platform.Run(async () =>
         {
