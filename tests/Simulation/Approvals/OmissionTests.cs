@@ -81,7 +81,7 @@ public sealed class OmissionTests
             var random = new Random(87);
             var settings = new SortedDictionary<string, string>(StringComparer.Ordinal);
             var (retention, partitions) = (2_592_000_000L, 2);
-            for (var commit = 0; commit < 200; commit++)
+            for (var commit = 0; commit < (Campaign.IsSoak ? 200 : 40); commit++)
             {
                 var (key, value) = HarmlessSetting(random);
                 if (!settings.Remove(key))

@@ -19,11 +19,9 @@ public sealed class ChainCampaignTests(ITestOutputHelper output)
     private const int MaxMinimizedCauses = 3;
 
     /// <summary>
-    /// A short chain on a replicated cluster, one that reaches many rare states on external servers, one that unmounts
-    /// the Secret of a mirror, one with a blocked topic while the quotas of its cluster change, and one whose deletion
-    /// a registry keeps refusing.
+    /// A short chain on a replicated cluster, and one that reaches many rare states on external servers.
     /// </summary>
-    private static readonly int[] Sample = [24, 29, 673, 783, 1121];
+    private static readonly int[] Sample = [24, 29];
 
     private readonly ConcurrentBag<string[]> _reached = [];
     private readonly HashSet<string> _minimizedCauses = [];

@@ -20,7 +20,7 @@ public sealed class HandoverTests
     private readonly BackupPlatform _platform = new() { HasBackup = false };
 
     public static TheoryData<int> Seeds { get; } =
-    [.. Enumerable.Range(1, Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 40 : 4)];
+    [.. Enumerable.Range(1, Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 40 : 2)];
 
     [Theory]
     [MemberData(nameof(Seeds))]

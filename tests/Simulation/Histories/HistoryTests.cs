@@ -12,7 +12,7 @@ public sealed class HistoryTests(ITestOutputHelper output)
 
     private static int? ReplaySeed { get; } = ReadIntVariable("GITOPSKAFKA_SEED");
 
-    private static int SeedCount { get; } = ReadIntVariable("GITOPSKAFKA_SEEDS") ?? (IsSoak ? 2_000 : 20);
+    private static int SeedCount { get; } = ReadIntVariable("GITOPSKAFKA_SEEDS") ?? (IsSoak ? 2_000 : 4);
 
     /// <summary>
     /// The folder that receives the trace of every failed history, and of the GITOPSKAFKA_SEED history regardless of

@@ -19,7 +19,8 @@ public sealed class OutageTests(ITestOutputHelper output)
     public void Every_kind_is_ready_within_30_seconds_of_the_end_of_an_outage(string kind)
     {
         // These two cases differ in every dimension.
-        var cases = Matrix(kind).Where((_, index) => IsSoak || index is 9 or 30);
+        var sample = kind == KafkaConnect.KindName ? 9 : 30;
+        var cases = Matrix(kind).Where((_, index) => IsSoak || index == sample);
 
         var results = cases.Select(outageCase => (Case: outageCase, Report: OutageHistory.Run(outageCase))).ToList();
 

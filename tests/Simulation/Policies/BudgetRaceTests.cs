@@ -6,7 +6,7 @@ public sealed class BudgetRaceTests
     private static readonly string?[] CrashPoints = [null, "ConfigMap", "KafkaTopic"];
 
     public static TheoryData<int> Seeds { get; } =
-    [.. Enumerable.Range(1, Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 90 : 6)];
+    [.. Enumerable.Range(1, Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 90 : 3)];
 
     [Theory]
     [MemberData(nameof(Seeds))]

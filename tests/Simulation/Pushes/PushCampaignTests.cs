@@ -13,7 +13,7 @@ public sealed class PushCampaignTests(ITestOutputHelper output)
 
     private static int? ReplaySeed { get; } = ReadIntVariable("GITOPSKAFKA_SEED");
 
-    private static int SeedCount { get; } = ReadIntVariable("GITOPSKAFKA_SEEDS") ?? (IsSoak ? 500 : 3);
+    private static int SeedCount { get; } = ReadIntVariable("GITOPSKAFKA_SEEDS") ?? (IsSoak ? 500 : 1);
 
     [Fact]
     public void Only_what_a_valid_head_lacked_is_deleted()

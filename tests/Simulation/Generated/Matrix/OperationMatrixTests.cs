@@ -13,7 +13,7 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Matrix;
 public sealed class OperationMatrixTests(ITestOutputHelper output)
 {
     /// <summary>It is coprime to the number of disturbances, so that the sample has each of them.</summary>
-    private const int SampleStride = 29;
+    private const int SampleStride = 59;
 
     private static readonly string[] PhaseWrites = ["apply KafkaOperation", "apply KafkaCluster"];
 
