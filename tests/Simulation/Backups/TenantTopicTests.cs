@@ -152,6 +152,7 @@ public sealed class TenantTopicTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Topic_over_the_limit_waits_until_a_retained_topic_is_deleted_and_is_not_drift() =>
         Run(async () =>
         {

@@ -27,6 +27,7 @@ public sealed class SimulatedCanaryTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Scale_in_below_the_replication_factor_drains_the_topic_and_scale_out_restores_it() =>
         Run(Cluster(brokers: 4), async platform =>
         {
@@ -50,6 +51,7 @@ public sealed class SimulatedCanaryTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Drained_broker_stays_empty_until_a_rebalance_fills_it() => Run(Cluster(brokers: 4), async platform =>
         {
             var config = ImmutableSortedDictionary<string, string>.Empty;

@@ -193,6 +193,7 @@ public sealed class ExternalConnectorTests : ServiceScenario
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Rejected_connector_is_retried_with_a_backoff_until_it_is_accepted() =>
         Platform.Run(async () =>
         {

@@ -50,12 +50,20 @@ public sealed class FieldCoverageTests(ITestOutputHelper output)
                     .Except(rejected)
                     .Where(field => FieldExemption.Of(field)!.Rule is not null)
                     .Select(field => $"{FieldExemption.Of(field)!.Rule} does not reject {field}"),
-                .. exempt
-                    .Where(field => FieldScripter.Default.Script(field).Count > 0)
-                    .Select(field => $"an edit of {field} is accepted"),
             ]
         );
     }
+
+    /// <summary>The search tries every baseline for each field, because it finds no edit.</summary>
+    [Fact]
+    [Trait("Category", "Soak")]
+    public void No_exempt_field_accepts_an_edit() =>
+        AssertNone(
+            "Correct exemptions.yaml",
+            Fields
+                .Where(field => FieldExemption.Of(field) is not null && FieldScripter.Default.Script(field).Count > 0)
+                .Select(field => $"an edit of {field} is accepted")
+        );
 
     [Fact]
     public void No_hint_or_baseline_is_stale()

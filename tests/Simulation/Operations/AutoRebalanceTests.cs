@@ -12,6 +12,7 @@ public sealed class AutoRebalanceTests
     private const string Fast = "{after: 2m, minInterval: 5m}";
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Skewed_reads_are_balanced_and_steady_load_then_moves_nothing() =>
         OperatedCluster.Run(Spec(Fast), async cluster =>
         {
@@ -34,6 +35,7 @@ public sealed class AutoRebalanceTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Short_burst_and_one_hot_partition_move_nothing() =>
         OperatedCluster.Run(Spec("{after: 10m}"), async cluster =>
         {

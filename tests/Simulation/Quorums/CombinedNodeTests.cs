@@ -131,6 +131,7 @@ public sealed class CombinedNodeTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void One_commit_splits_and_secures_the_nodes() => Run(Nodes(3), async (platform, monitor) =>
         {
             var manifests = Nodes(3, controllers: 3);

@@ -76,6 +76,7 @@ public sealed class SecurityChangeTests
     [Theory]
     [InlineData(Dedicated)]
     [InlineData(Combined)]
+    [Trait("Category", "Soak")]
     public void Restarts_of_all_phases_have_one_count(string layout) => Run(Plain(layout), async (platform, monitor) =>
         {
             var before = monitor.Starts;

@@ -42,6 +42,7 @@ public sealed class InheritedCredentialTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Renamed_resource_does_not_rotate_for_a_value_that_a_revert_has_restored() =>
         Run(async platform =>
         {

@@ -87,6 +87,7 @@ public sealed class RetainedAccessTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Protected_cluster_without_brokers_is_removed_as_the_manual_describes()
     {
         var history = new WrittenHistory("secured")

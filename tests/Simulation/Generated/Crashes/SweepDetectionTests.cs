@@ -21,6 +21,7 @@ public sealed class SweepDetectionTests
     private static readonly ResourceKey Cluster = ResourceKey.Of(KafkaCluster.KindName, "streaming", "orders");
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Crash_reveals_a_cleanup_that_is_remembered_only_in_memory()
     {
         var causes = Sweep<Fault.CrashAfter>(ports => ports with { Kafka = new MarkingKafka(ports.Kafka) });
@@ -37,6 +38,7 @@ public sealed class SweepDetectionTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Old_Kafka_metadata_reveals_a_deletion_that_trusts_a_broker()
     {
         var recreation = WrittenWorkloads.TopicRecreation;
@@ -77,6 +79,7 @@ public sealed class SweepDetectionTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Erased_conditions_reveal_a_deletion_that_only_a_condition_prevents()
     {
         var sweep = new WorkloadSweep(BlockedWorkloads.GuardedRemoval with { Bug = DeleteUnblockedTopics });

@@ -27,6 +27,7 @@ public sealed class FollowUpTests
     );
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Write_of_a_Secret_needs_a_follow_up_that_names_it()
     {
         var step = NewListener.Value;
@@ -38,6 +39,7 @@ public sealed class FollowUpTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Write_of_a_loop_needs_an_event_that_names_its_object()
     {
         var step = NewListener.Value;
@@ -52,6 +54,7 @@ public sealed class FollowUpTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Plan_may_not_call_a_ready_server_unknown()
     {
         var step = new WrittenHistory("secured")
