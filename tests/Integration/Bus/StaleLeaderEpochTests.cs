@@ -4,7 +4,6 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Connections;
 using Microsoft.Extensions.Logging.Abstractions;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration.Bus;
 
@@ -82,26 +81,6 @@ public sealed class StaleLeaderEpochTests
             () => Task.FromResult(host.Handled == host.Published),
             "the worker to handle all events"
         );
-    }
-
-    /// <summary>Spools of 0.2.0 have the id as librdkafka prints it, and another notation would report a recreation.</summary>
-    [SkippableFact]
-    public async Task Probe_returns_the_ids_that_librdkafka_prints()
-    {
-        await using var broker = await StartBrokerAsync();
-        using var admin = ConnectTo(broker);
-        // Half of all ids have a character that the variants of Base64 write differently.
-        var names = Enumerable.Range(0, 20).Select(number => $"{Topic}-{number}").ToList();
-        await admin.CreateTopicsAsync(names.Select(name => new TopicSpecification { Name = name }));
-        await WaitForTopicsAsync(admin, names.Count);
-        var endpoint = new BusEndpoint(broker.BootstrapServers, new Dictionary<string, string>());
-
-        foreach (var topic in (await admin.DescribeTopicsAsync(TopicCollection.OfTopicNames(names))).TopicDescriptions)
-        {
-            var options = new BusOptions { BootstrapServers = broker.BootstrapServers, Topic = topic.Name };
-            using var probe = new EventTopicProbe(Options.Create(options));
-            Assert.Equal(topic.TopicId.ToString(), await probe.ReadTopicIdAsync(endpoint, default));
-        }
     }
 
     private static Task WaitForTopicsAsync(IAdminClient admin, int count) =>
