@@ -19,7 +19,7 @@ public sealed class UnsupportedFieldTests(LivePlatform platform, ITestOutputHelp
             + "brokers: {replicas: 3, storage: {ephemeral: true}}, "
             + OpenCluster.Fields
     )]
-    [InlineData("KafkaConnect", "piped", "version: 4.2.1, bootstrapServers: '127.0.0.1:9'")]
+    [SoakData("KafkaConnect", "piped", "version: 4.2.1, bootstrapServers: '127.0.0.1:9'")]
     public Task Image_volume_fails_the_change_before_any_write_until_it_is_reverted(
         string kind,
         string name,

@@ -136,7 +136,7 @@ public sealed class BackupCreateTests(SharedCaptureBrokers brokers) : IDisposabl
 
     [SkippableTheory]
     [InlineData("nightly.sampled", "--verify=false")]
-    [InlineData("nightly.verified", "--verify")]
+    [SoakData("nightly.verified", "--verify")]
     public async Task Records_of_a_lost_pack_are_copied_again(string topic, string flag)
     {
         var kafka = (await brokers.GetAsync()).Kafka;

@@ -7,7 +7,7 @@ namespace GitOpsKafka.Tests.Integration.Backups;
 public sealed class CaptureCleanerTests(SharedCaptureBrokers brokers)
 {
     [SkippableTheory]
-    [InlineData("cleaned.thinned", "anna:1", "clock:1")]
+    [SoakData("cleaned.thinned", "anna:1", "clock:1")]
     [InlineData("cleaned.emptied", "clock:1", "clock:2")]
     [InlineData("cleaned.tombstone", "anna:1", "bert:")]
     public async Task Compaction_of_the_last_copied_batch_is_not_a_rollback(string topic, string first, string second)

@@ -20,7 +20,7 @@ public sealed class RecreatedEventTopicTests(ProxiedBroker kafka)
 {
     [SkippableTheory]
     [InlineData(true)]
-    [InlineData(false)]
+    [SoakData(false)]
     public async Task Console_notices_a_copy_of_the_topic_in_which_one_event_was_replaced(bool isIdReadable)
     {
         Skip.If(kafka.SkipReason is not null, kafka.SkipReason);

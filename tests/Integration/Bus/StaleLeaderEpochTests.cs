@@ -17,7 +17,7 @@ public sealed class StaleLeaderEpochTests
 
     [SkippableTheory]
     [InlineData(true, "new")]
-    [InlineData(false, "later")]
+    [SoakData(false, "later")]
     public async Task Follower_receives_the_records_of_a_recreated_topic(bool isIdReadable, string expected)
     {
         await using var broker = await StartBrokerAsync();
@@ -55,7 +55,7 @@ public sealed class StaleLeaderEpochTests
 
     [SkippableTheory]
     [InlineData(true)]
-    [InlineData(false)]
+    [SoakData(false)]
     public async Task Worker_handles_the_events_of_a_recreated_external_topic(bool wasRestarted)
     {
         await using var broker = await StartBrokerAsync();

@@ -23,7 +23,7 @@ public sealed class ChartEquivalenceTests : IDisposable
     private readonly HelmChart _chart = new();
 
     [SkippableTheory]
-    [InlineData(false)]
+    [SoakData(false)]
     [InlineData(true)]
     public async Task Chart_equals_the_base_with_the_recommended_component(bool hasConsole)
     {

@@ -3,10 +3,11 @@ namespace GitOpsKafka.Tests.Integration.Git;
 /// <summary>A source must select the same commit as git rev-parse, over every transport.</summary>
 public sealed class TagTrackingTests(GitServers servers) : IClassFixture<GitServers>
 {
-    public static TheoryData<string> Transports { get; } = ["git", "https", "ssh", "file"];
-
     [SkippableTheory]
-    [MemberData(nameof(Transports))]
+    [InlineData("https")]
+    [SoakData("git")]
+    [SoakData("ssh")]
+    [SoakData("file")]
     public async Task Lightweight_annotated_and_nested_tags_move_forward_beyond_the_fetch_depth(string transport)
     {
         var git = await TaggedRepository.CreateAsync(servers, commits: 16);

@@ -103,8 +103,8 @@ public sealed class HiddenTopicTests : IDisposable
 
     [SkippableTheory]
     [InlineData("a", false)]
-    [InlineData("a", true)]
-    [InlineData("a/topic.yaml", false)]
+    [SoakData("a", true)]
+    [SoakData("a/topic.yaml", false)]
     [InlineData("a/topic.yaml", true)]
     [InlineData("a/topic.enc.yaml", false)]
     public async Task Topic_is_kept_if_its_base_is_hidden_and_dropped(string path, bool isHiddenFirst)
@@ -125,9 +125,9 @@ public sealed class HiddenTopicTests : IDisposable
     }
 
     [SkippableTheory]
-    [InlineData("submodule")]
+    [SoakData("submodule")]
     [InlineData("sops")]
-    [InlineData("ignore")]
+    [SoakData("ignore")]
     [InlineData("readable")]
     public async Task Topic_of_a_dropped_chart_is_pruned_only_if_the_chart_is_readable(string way)
     {
@@ -191,10 +191,10 @@ public sealed class HiddenTopicTests : IDisposable
     }
 
     [SkippableTheory]
-    [InlineData("a/topic.yaml", "readable")]
+    [SoakData("a/topic.yaml", "readable")]
     [InlineData("a", "readable")]
-    [InlineData("a", "submodule")]
-    [InlineData("a", "sops")]
+    [SoakData("a", "submodule")]
+    [SoakData("a", "sops")]
     [InlineData("a", "ignore")]
     public async Task Unlisted_topic_is_pruned_only_if_it_is_readable(string entry, string way)
     {

@@ -39,7 +39,7 @@ public sealed class KustomizeTests : IDisposable
     }
 
     [SkippableTheory]
-    [InlineData("prod/partitions.yaml")]
+    [SoakData("prod/partitions.yaml")]
     [InlineData("base/kustomization.yaml")]
     public async Task Later_edit_of_the_kustomization_is_only_the_cause_of_what_it_changes(string editedFile)
     {

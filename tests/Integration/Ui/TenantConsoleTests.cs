@@ -81,7 +81,7 @@ public sealed class TenantConsoleTests(TenantConsole console, ITestOutputHelper 
     [SkippableTheory]
     [InlineData("")]
     [InlineData("(Describe|List)(LogDirs|Users|Topics|Groups)Async")]
-    [InlineData(".*")]
+    [SoakData(".*")]
     public async Task No_page_or_JSON_shows_anything_of_others(string failingOperations)
     {
         var page = await console.OpenAsync();
