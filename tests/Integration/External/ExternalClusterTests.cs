@@ -20,6 +20,7 @@ public sealed class ExternalClusterTests(LivePlatform platform, ITestOutputHelpe
     private const string Invoices = "KafkaTopic/invoices";
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Existing_cluster_is_observed_then_managed_and_keeps_what_is_pruned_or_undeclared() =>
         RunOnPlatformAsync(async () =>
         {

@@ -20,6 +20,7 @@ public sealed class OffsetResetTests(CrashServers servers, ITestOutputHelper out
     private const string AfterTheMove = "set-group-offsets 2 after";
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Reset_runs_once_although_the_worker_is_killed_and_the_resource_is_recreated() =>
         RunAsync(servers, output, "reset-killed", scenario => ResetKillAndRecreateAsync(scenario, AfterTheMove));
 
@@ -119,6 +120,7 @@ public sealed class OffsetResetTests(CrashServers servers, ITestOutputHelper out
         });
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Reset_that_comes_with_its_cluster_runs_after_an_approval() =>
         RunAsync(servers, output, "reset-approved", async scenario =>
         {

@@ -149,6 +149,7 @@ public abstract class AdoptionTests(LivePlatform platform, ITestOutputHelper out
 }
 
 /// <summary>Has its own platform, because one commit may not prune as many resources as it creates.</summary>
+[Trait("Category", "Soak")]
 public sealed class SmallAdoptionTests(LivePlatform platform, ITestOutputHelper output)
     : AdoptionTests(platform, output, topics: 25, principals: 14),
         IClassFixture<LivePlatform>;

@@ -12,6 +12,7 @@ public sealed class BudgetRaceTests(BudgetRaceTests.Servers platform, ITestOutpu
     private static readonly string[] Racers = ["orders.carts", "orders.visits", "orders.refunds"];
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task One_of_two_commits_and_a_manual_change_gets_the_rest_of_a_budget() =>
         RunOnPlatformAsync(async () =>
         {

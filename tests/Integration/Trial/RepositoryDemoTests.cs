@@ -24,6 +24,7 @@ public sealed class RepositoryDemoTests(ITestOutputHelper output)
         """;
 
     [Fact]
+    [Trait("Category", "Soak")]
     public async Task Output_of_init_becomes_ready_without_Git()
     {
         await using var demo = new TrialDemo();
