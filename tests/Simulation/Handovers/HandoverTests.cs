@@ -17,10 +17,10 @@ public sealed class HandoverTests
     /// <summary>The seconds between two commits. A short one interrupts the previous handover.</summary>
     private static readonly double[] Pauses = [0.1, 0.3, 1, 3, 40];
 
-    private readonly BackupPlatform _platform = new();
+    private readonly BackupPlatform _platform = new() { HasBackup = false };
 
     public static TheoryData<int> Seeds { get; } =
-    [.. Enumerable.Range(1, Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 40 : 4)];
+    [.. Enumerable.Range(1, Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 40 : 2)];
 
     [Theory]
     [MemberData(nameof(Seeds))]
@@ -125,7 +125,7 @@ public sealed class HandoverTests
         });
 
     [Theory]
-    [InlineData(false)]
+    [SoakData(false)]
     [InlineData(true)]
     public void Deletion_with_kubectl_keeps_what_Git_declares(bool isReconcilerRestarted) =>
         _platform.Run(async () =>

@@ -12,6 +12,7 @@ public sealed class AutoRebalanceTests
     private const string Fast = "{after: 2m, minInterval: 5m}";
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Skewed_reads_are_balanced_and_steady_load_then_moves_nothing() =>
         OperatedCluster.Run(Spec(Fast), async cluster =>
         {
@@ -34,6 +35,7 @@ public sealed class AutoRebalanceTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Short_burst_and_one_hot_partition_move_nothing() =>
         OperatedCluster.Run(Spec("{after: 10m}"), async cluster =>
         {
@@ -85,11 +87,7 @@ public sealed class AutoRebalanceTests
 
     [Theory]
     [InlineData("{after: 2m, mode: Recommend}", "", ActionState.Recommended)]
-    [InlineData(
-        "{after: 2m}",
-        ", rolling: {windows: [{days: [Sun], from: '03:00', to: '03:01'}]}",
-        ActionState.Waiting
-    )]
+    [SoakData("{after: 2m}", ", rolling: {windows: [{days: [Sun], from: '03:00', to: '03:01'}]}", ActionState.Waiting)]
     public void Skewed_leaders_stay_in_the_mode_Recommend_and_outside_the_windows(
         string policy,
         string rolling,

@@ -51,7 +51,7 @@ public sealed class CombinedNodeTests
 
     [Theory]
     [InlineData(1, 1)]
-    [InlineData(1, 3)]
+    [SoakData(1, 3)]
     [InlineData(3, 3)]
     public void Controllers_take_over_the_quorum(int nodes, int controllers) =>
         Run(Nodes(nodes, hasPool: true), async (platform, monitor) =>
@@ -69,7 +69,7 @@ public sealed class CombinedNodeTests
         });
 
     [Theory]
-    [InlineData(3)]
+    [SoakData(3)]
     [InlineData(6)]
     public void Revert_removes_the_controllers(int voters) => Run(Nodes(3), async (platform, monitor) =>
         {
@@ -96,7 +96,8 @@ public sealed class CombinedNodeTests
                 await platform.WaitAsync(TimeSpan.FromSeconds(1));
             await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, "true"));
             await platform.WaitAsync(TimeSpan.FromSeconds(5));
-            await CommitAndWaitAsync(platform, Nodes(3));
+            await PushAsync(platform, Nodes(3));
+            await platform.WaitAsync(TimeSpan.FromMinutes(20));
             Assert.Contains(monitor.Live.Status.Voters!, voter => voter < 3);
 
             await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, null));
@@ -130,6 +131,7 @@ public sealed class CombinedNodeTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void One_commit_splits_and_secures_the_nodes() => Run(Nodes(3), async (platform, monitor) =>
         {
             var manifests = Nodes(3, controllers: 3);
@@ -182,15 +184,13 @@ public sealed class CombinedNodeTests
             return true;
         });
 
-    private static async Task CommitAndWaitAsync(SimulatedPlatform platform, ManifestSet manifests)
-    {
-        await platform.PushAsync(new HistoryStep("change the nodes", manifests.ToFiles()));
-        await platform.WaitAsync(TimeSpan.FromMinutes(20));
-    }
+    private static Task<string> PushAsync(SimulatedPlatform platform, ManifestSet manifests) =>
+        platform.PushAsync(new HistoryStep("change the nodes", manifests.ToFiles()));
 
     private static async Task CommitAsync(SimulatedPlatform platform, ManifestSet manifests)
     {
-        await CommitAndWaitAsync(platform, manifests);
+        await PushAsync(platform, manifests);
+        Assert.True(await platform.SettleAsync(), "The platform did not come to rest.");
         var cluster = (await platform.SnapshotAsync()).Get(ObjectName.Of(Cluster));
         Assert.True(
             cluster.Condition("Ready").Text("status") == "True" && !cluster.HasCondition("Blocked"),

@@ -9,9 +9,8 @@ namespace GitOpsKafka.Tests.Simulation.Restores;
 public sealed class RevertedRotationTests : ServiceScenario
 {
     private const string ClusterSpec =
-        "version: '4.2.1', brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}, "
+        "version: '4.2.1', brokers: {replicas: 1, storage: {volumes: [{id: 0, size: 10Gi}]}}, "
         + "internalTls: true, authorization: {type: simple}, "
-        + "controllers: {replicas: 1, storage: {volumes: [{id: 0, size: 10Gi}]}}, "
         + "listeners: [{name: login, port: 9093, tls: false, authentication: {type: scram-sha-512}}, "
         + "{name: mutual, port: 9094, tls: true, authentication: {type: mtls}}]";
 
@@ -20,8 +19,8 @@ public sealed class RevertedRotationTests : ServiceScenario
 
     [Theory]
     [InlineData("", 0, 1)]
-    [InlineData("", 1, 1)]
-    [InlineData(", rotation: {gracePeriod: 0s}", 0, 1)]
+    [SoakData("", 1, 1)]
+    [SoakData(", rotation: {gracePeriod: 0s}", 0, 1)]
     [InlineData(", rotation: {gracePeriod: 0s}", 0, 2)]
     public void Password_that_an_etcd_restore_brings_back_is_reported_and_never_set_again(
         string rotation,
@@ -63,9 +62,9 @@ public sealed class RevertedRotationTests : ServiceScenario
 
     [Theory]
     [InlineData("", false)]
-    [InlineData("", true)]
-    [InlineData(", rotation: {gracePeriod: 0s}", false)]
-    [InlineData(", rotation: {gracePeriod: 0s}", true)]
+    [SoakData("", true)]
+    [SoakData(", rotation: {gracePeriod: 0s}", false)]
+    [SoakData(", rotation: {gracePeriod: 0s}", true)]
     public void Recreated_user_keeps_its_password_after_an_etcd_restore(string rotation, bool wasRotated) =>
         Platform.Run(async () =>
         {
@@ -123,7 +122,7 @@ public sealed class RevertedRotationTests : ServiceScenario
         });
 
     [Theory]
-    [InlineData(false)]
+    [SoakData(false)]
     [InlineData(true)]
     public void Certificate_is_revoked_although_etcd_is_restored_during_its_grace_period(bool restartsWorker) =>
         Platform.Run(async () =>

@@ -17,7 +17,7 @@ public sealed class RetainedAccessTests
 
     [Theory]
     [InlineData("Retain", true)]
-    [InlineData("Delete", false)]
+    [SoakData("Delete", false)]
     public void Unreachable_cluster_outlasts_its_deleted_users_if_it_retains_them(string policy, bool waits)
     {
         var others = Baselines.Get("source").Manifests;
@@ -101,6 +101,7 @@ public sealed class RetainedAccessTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Protected_cluster_without_brokers_is_removed_as_the_manual_describes()
     {
         var history = new WrittenHistory("secured")

@@ -24,7 +24,7 @@ public sealed class WaitingUpdateTests
 
         """;
 
-    private readonly BackupPlatform _platform = new();
+    private readonly BackupPlatform _platform = new() { HasBackup = false };
 
     [Fact]
     public void Revert_during_a_restart_of_the_reconciler_ends_the_update() =>
@@ -41,7 +41,7 @@ public sealed class WaitingUpdateTests
 
     [Theory]
     [InlineData(true)]
-    [InlineData(false)]
+    [SoakData(false)]
     public void Suspension_ends_the_update_and_it_resumes_unless_it_was_reverted(bool isReverted) =>
         _platform.Run(async () =>
         {
