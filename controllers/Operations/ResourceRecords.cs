@@ -149,6 +149,8 @@ internal sealed class ResourceRecords(
         var cached = ResourceOperations.Of(resource, observed).ToList();
         var records = cached.ToDictionary(record => record.Key, record => record.Live!);
         var uncertain = cached.Where(record => !record.IsFinished).Select(record => record.Key).ToHashSet();
+        if (type.FindInputRecord(resource, observed) is { } input)
+            uncertain.Add(input);
         for (var conflicts = 0; ; conflicts++)
         {
             try

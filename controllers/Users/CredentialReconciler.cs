@@ -199,7 +199,10 @@ internal sealed class CredentialReconciler(
             ?? await predecessors.FindSecretAsync(user, cancellationToken);
         var stored = UserCredential.Read(previousSecret, authentication.Type);
         var handled = previousSecret?.Annotation(MetadataKeys.Rotate);
-        var request = user.FindRotationValue();
+        // After a restore without the status, or after a rename, only the Secret has that value.
+        if (run.IsFirst)
+            await histories.RetireRotationAsync(run.Resource.Live!, handled, cancellationToken);
+        var request = run.Rotation;
         var isRequested = request is not null && request != handled;
         // A lost or inherited certificate has the same name, so the next change must rotate to another one.
         var isDeferred =
@@ -397,7 +400,7 @@ internal sealed class CredentialReconciler(
             && user.Status?.Conditions.Any(condition => condition.Reason == ScramCredentials.CredentialInvalid) != true;
         run.PasswordProblem = wasAccepted ? null : message;
         // A rotation revokes the current password, which may have leaked.
-        var mustReplace = current is null || PasswordVerifier.IsRotationRequested(user);
+        var mustReplace = current is null || run.IsRotationRequested;
         return new(new UserCredential.WithPassword(mustReplace ? provided : current!));
     }
 

@@ -83,7 +83,7 @@ internal sealed class PasswordVerifier(
         if (
             stored.Credential is not UserCredential.WithPassword credential
             || ExternalReasons.IsOnlyObserved(live)
-            || (stored.Previous is null && IsRotationRequested(user))
+            || (stored.Previous is null && await IsRotationRequestedAsync(live, cancellationToken))
         )
         {
             _entries.TryRemove(live.Key, out _);
@@ -137,7 +137,7 @@ internal sealed class PasswordVerifier(
             authentication.Iterations ?? defaultIterations,
             credential.Revision
         );
-        var isRequested = authentication.Password is not null && stored.Previous is null && IsRotationRequested(user);
+        var isRequested = authentication.Password is not null && stored.Previous is null && run.IsRotationRequested;
         var wasRejected =
             Recall(user, credential.Password) == LoginResult.Rejected
             || user.Status?.Conditions.Any(condition => condition.Reason == KafkaPasswords.PasswordOutdated) is true;
@@ -281,8 +281,9 @@ internal sealed class PasswordVerifier(
         return new PasswordCheck(MaySet: false, Wait: wait);
     }
 
-    public static bool IsRotationRequested(KafkaUser user) =>
-        user.FindRotationValue() is { } request && request != user.Status?.Rotation;
+    private async Task<bool> IsRotationRequestedAsync(KubeObject live, CancellationToken cancellationToken) =>
+        await histories.FindRotationValueAsync(live, cancellationToken) is { } request
+        && request != live.Status.Rotation;
 
     private static string HashOf(Password password) => TextHash.Of(password.Reveal());
 

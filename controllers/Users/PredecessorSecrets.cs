@@ -29,14 +29,6 @@ internal sealed class PredecessorSecrets(IKubernetesApi kubernetes, IdentityGuar
         return null;
     }
 
-    /// <summary>Returns the <see cref="KafkaUserStatus.EarlierRotations"/> of the other resources for the same user.</summary>
-    public async Task<List<string>> FindEarlierRotationsAsync(KafkaUser user, CancellationToken cancellationToken) =>
-        [
-            .. UserHandover
-                .FindPredecessors(user, await identities.ObserveAsync(user, cancellationToken))
-                .SelectMany(other => other.Status?.EarlierRotations ?? []),
-        ];
-
     /// <summary>
     /// Prepares for another manifest after a rename of the Secret was interrupted. Only the live spec has the new name.
     /// </summary>

@@ -32,6 +32,7 @@ internal sealed class UserController(
     ClientAccessReader accessReader,
     CredentialReconciler credentials,
     PredecessorSecrets predecessors,
+    UserHistories histories,
     GracefulRotator rotator,
     CertificateNames certificateNames,
     UserOwnership ownership,
@@ -154,8 +155,8 @@ internal sealed class UserController(
             return unapproved;
         }
 
-        await InheritRotationsAsync(run, user, cancellationToken);
         var live = run.Resource.Live!;
+        run.Rotation = await histories.FindRotationValueAsync(live, cancellationToken);
         run.IsFirst |= live.Status.UserName is null;
         var rotatesGracefully = policy.HasManagedSecurity && await BeginAsync(run, observed, access, cancellationToken);
         var authorizer = WaitForAuthorizer(user, change);
@@ -165,7 +166,7 @@ internal sealed class UserController(
         var isGenerated = user.Spec.Authentication is { Password: null };
         if (isGenerated && !policy.HasManagedSecurity && propagation.AllowForLag(run, inKafka) is { } lag)
             return lag;
-        var isRotating = RotationOperation.FindRequest(live) is not null && change.Effects.Any(IsProvisioned);
+        var isRotating = RotationOperation.IsDue(live, run.Rotation) && change.Effects.Any(IsProvisioned);
         if (isRotating)
             await records.TryStartAsync(RotationOperation.Instance, live, cancellationToken);
         var (credential, missingInput) = rotatesGracefully
@@ -203,6 +204,8 @@ internal sealed class UserController(
                 run.RecordOnce(former);
         }
 
+        if (credential?.Rotation != live.Status.Rotation)
+            await histories.RetireRotationAsync(live, live.Status.Rotation, cancellationToken);
         var problem = ScramCredentials.FindNameProblem(user) is { } invalidName
             ? $"the name of user {user.UserName} {invalidName}"
             : run.PasswordProblem;
@@ -231,22 +234,6 @@ internal sealed class UserController(
             );
         // The retries read the password again, so that correcting its Secret is enough.
         return health is null ? run.Complete(observed) : new StepResult.Requeue(health.Reason, health.Message);
-    }
-
-    /// <summary>A renamed resource must not rotate for a value that its predecessor has already handled.</summary>
-    private async Task InheritRotationsAsync(UserRun run, KafkaUser user, CancellationToken cancellationToken)
-    {
-        if (run.Resource.Live!.Status.UserName is not null || run.Resource.Live.FindRotationValue() is null)
-            return;
-        var earlier = await predecessors.FindEarlierRotationsAsync(user, cancellationToken);
-        if (earlier.Count == 0)
-            return;
-        var health = new Health.Progressing("Progressing", $"inheriting the credential of user {user.UserName}");
-        await Status.WriteAsync(
-            run.Resource,
-            live => UserStatus.Of(live, health, Status.Now) with { EarlierRotations = earlier },
-            cancellationToken
-        );
     }
 
     /// <inheritdoc cref="SecurityPhases.AwaitsOpenAcls"/>
@@ -278,7 +265,7 @@ internal sealed class UserController(
         await certificateNames.RecordFormerAsync(live, access, cancellationToken);
         await ownership.BeginAsync(run, view, cancellationToken);
         return RotationNames.AreUsedBy(user, CredentialsStatus.Read(live))
-            || await certificateNames.NeedsSuffixAsync(live, view, access, cancellationToken);
+            || await certificateNames.NeedsSuffixAsync(live, run.Rotation, view, access, cancellationToken);
     }
 
     /// <summary>

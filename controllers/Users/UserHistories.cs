@@ -32,6 +32,29 @@ internal sealed class UserHistories(
     public async Task<UserHistory> ReadAsync(KafkaUser user, CancellationToken cancellationToken) =>
         HistoryOf(await FindRecordAsync(user, user.UserName, cancellationToken));
 
+    /// <summary>Returns the value of <see cref="MetadataKeys.Rotate"/>, unless it is an earlier one.</summary>
+    public async Task<string?> FindRotationValueAsync(KubeObject live, CancellationToken cancellationToken)
+    {
+        var value = live.Annotation(MetadataKeys.Rotate);
+        if (value is null || value == live.Status.Rotation)
+            return value;
+        var history = await ReadAsync(ResourceJson.Read<KafkaUser>(live.Json), cancellationToken);
+        return history.HasRotation(value) ? null : value;
+    }
+
+    /// <summary>
+    /// Lists a handled value of <see cref="MetadataKeys.Rotate"/>. Call it before the status or the Secret loses that
+    /// value. It skips a value that the annotation still has, which must rotate again if a restored Secret lacks it.
+    /// </summary>
+    public Task RetireRotationAsync(KubeObject live, string? handled, CancellationToken cancellationToken) =>
+        handled is not null && handled != live.Annotation(MetadataKeys.Rotate)
+            ? UpdateAsync(
+                ResourceJson.Read<KafkaUser>(live.Json),
+                history => history.WithRotation(handled),
+                cancellationToken
+            )
+            : Task.CompletedTask;
+
     /// <summary>Returns the history for a provided password that is about to be written.</summary>
     /// <exception cref="KubernetesApiException">The password is revoked.</exception>
     public async Task<UserHistory> RequireUnlistedAsync(
@@ -201,7 +224,7 @@ internal sealed class UserHistories(
                 Type = UserOperations.History.Name,
                 Server = cluster.ClusterId,
                 Target = principal,
-                Request = "credentials",
+                Request = UserOperations.HistoryRequest,
                 Description = $"list the revoked credentials of user {principal}",
                 Resource = $"{user.Key}",
                 Parent = $"{user.ClusterKey}",

@@ -11,13 +11,26 @@ using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Controllers.Users;
 
-/// <summary>Reads what the plan of one user needs from Kafka. Thread-safe.</summary>
-internal sealed class UserReader(IKafkaAdminProvider kafka, PolicyReader policies)
+/// <summary>Reads what the plan of one user needs from Kafka and from its history. Thread-safe.</summary>
+internal sealed class UserReader(IKafkaAdminProvider kafka, PolicyReader policies, UserHistories histories)
 {
-    public Task<ObservedState> ObserveAsync(ChangeRun run, KafkaUser user, CancellationToken cancellationToken) =>
-        ServerPolicy.ForKindOf(user.ClusterKey).HasLimitedAccess
-            ? ObservePermittedPartsAsync(run, user, cancellationToken)
-            : ObserveAllNamesAsync(run, user, cancellationToken);
+    public async Task<ObservedState> ObserveAsync(ChangeRun run, KafkaUser user, CancellationToken cancellationToken)
+    {
+        var observed = ServerPolicy.ForKindOf(user.ClusterKey).HasLimitedAccess
+            ? await ObservePermittedPartsAsync(run, user, cancellationToken)
+            : await ObserveAllNamesAsync(run, user, cancellationToken);
+        if (RotationValues.FindUnreported(user, run.Resource.Live) is null)
+            return observed;
+        try
+        {
+            return observed.WithView(user.Key, await histories.ReadAsync(user, cancellationToken));
+        }
+        catch (KubernetesApiException rejection) when (rejection.IsRejection)
+        {
+            // The change must still revoke ACLs. Its next read of the history fails before it writes a credential.
+            return observed;
+        }
+    }
 
     /// <summary>Returns the passwords that Kafka has under the names of an observed user.</summary>
     public async Task<KafkaPasswords> ReadPasswordsAsync(

@@ -1,5 +1,6 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Controllers.Users;
@@ -15,6 +16,11 @@ internal sealed class UserRun(RunContext context, DesiredResource desired) : Cha
 
     /// <summary>Why the provided password keeps the user from being ready; null if it does not.</summary>
     public string? PasswordProblem { get; set; }
+
+    /// <summary>The value of the rotation annotation in this step; null if it has none or an earlier one.</summary>
+    public string? Rotation { get; set; }
+
+    public bool IsRotationRequested => Rotation is not null && Rotation != Resource.Live?.Status.Rotation;
 
     public bool HasChosen(Password password) => NewPassword?.Reveal() == password.Reveal();
 

@@ -541,12 +541,6 @@ spec:
                     items:
                       type: string
                     x-kubernetes-list-type: atomic
-              earlierRotations:
-                description: The values of that annotation that were handled before. They request no further rotation.
-                type: array
-                items:
-                  type: string
-                x-kubernetes-list-type: atomic
               endpoints:
                 description: The listeners for which the Secret has client properties.
                 type: array

@@ -194,7 +194,7 @@ spec:
                 type: string
                 format: date-time
           history:
-            description: The revoked credentials of a user, as JSON. Only the type user-history has it.
+            description: The revoked credentials and earlier rotations of a user, as JSON. Only the type user-history has it.
             type: string
           canceledBy:
             description: The user who has canceled the operation. The webhook sets it.

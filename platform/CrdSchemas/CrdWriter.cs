@@ -53,7 +53,8 @@ public static class CrdWriter
         );
         properties["history"] = new JsonObject
         {
-            ["description"] = "The revoked credentials of a user, as JSON. Only the type user-history has it.",
+            ["description"] =
+                "The revoked credentials and earlier rotations of a user, as JSON. Only the type user-history has it.",
             ["type"] = "string",
         };
         properties[KafkaOperation.CanceledByField] = new JsonObject

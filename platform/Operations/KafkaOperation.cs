@@ -32,8 +32,8 @@ public sealed record KafkaOperation
     public KafkaOperationStatus Status { get; init; } = new();
 
     /// <summary>
-    /// The revoked credentials of a user, as JSON. The field is beside the spec, which is immutable, and the status,
-    /// which backup tools such as Velero do not restore.
+    /// The revoked credentials and earlier rotations of a user, as JSON. The field is beside the spec, which is
+    /// immutable, and the status, which backup tools such as Velero do not restore.
     /// </summary>
     [JsonIgnore]
     public string? History { get; init; }

@@ -53,6 +53,9 @@ public class OperationType(string name)
     /// <summary>Returns the operations that are requested or must be completed, each with another target.</summary>
     public virtual IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed) => [];
 
+    /// <summary>Returns the key of another record that <see cref="FindDue"/> reads; null if it reads none.</summary>
+    public virtual ObjectKey? FindInputRecord(KubeObject live, ObservedState observed) => null;
+
     /// <summary>Returns what an approval on the resource must name for this operation; null if none applies.</summary>
     public virtual string? ResultToApprove(KafkaOperation record) => null;
 

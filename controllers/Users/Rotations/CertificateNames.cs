@@ -22,9 +22,11 @@ internal sealed class CertificateNames(
 )
 {
     /// <summary>Returns whether a user without graceful rotation needs a name with a suffix.</summary>
+    /// <param name="rotation">The value of <see cref="UserRun.Rotation"/>.</param>
     /// <param name="inKafka">What Kafka has under the user's own name.</param>
     public async Task<bool> NeedsSuffixAsync(
         KubeObject live,
+        string? rotation,
         UserView inKafka,
         ClientAccess access,
         CancellationToken cancellationToken
@@ -34,7 +36,7 @@ internal sealed class CertificateNames(
         var hasAccess = live.Status.UserName is not null && NewerCertificates.AllowAccess(inKafka.Acls);
         if (!MayBeRenamed(user, access))
             return false;
-        var request = RotationNames.FitsCertificateSuffix(user) ? live.FindRotationValue() : null;
+        var request = RotationNames.FitsCertificateSuffix(user) ? rotation : null;
         if (live.Status.HasCertificate && request is not null && request != live.Status.Rotation)
             return true;
         if (live.Status.HasCertificate && hasAccess)
@@ -138,12 +140,14 @@ internal sealed class CertificateNames(
     /// Replaces a revoked name in the state, and ends the grace period of a revoked certificate. A rotation without a
     /// grace period revokes the current name, because its certificate may have leaked.
     /// </summary>
+    /// <param name="rotation">The value of <see cref="UserRun.Rotation"/>.</param>
     /// <param name="stored">The state with the name that Kafka suggests; null if the Secret has no certificate.</param>
     /// <param name="inSecret">The name that the Secret has, or null.</param>
     /// <returns>The state, and the name for a new certificate if the current name is revoked.</returns>
     /// <exception cref="KubernetesApiException">The name is revoked, and too long for a suffix.</exception>
     public async Task<(RotationState? Stored, string? Replacement)> AvoidRevokedAsync(
         KubeObject live,
+        string? rotation,
         RotationState? stored,
         string? inSecret,
         ClientAccess access,
@@ -156,7 +160,8 @@ internal sealed class CertificateNames(
         var scope = ScopeOf(access, live.Status.HasCertificate || user.Status?.Credentials is not null);
         var revoked = await ReadRevokedAsync(user, user.UserName, scope, cancellationToken);
         var current = RotationStep.CurrentNameOf(user, stored);
-        if (!revoked.Contains(current) && !IsRotatedImmediately(live, user, stored))
+        var isRotated = IsRotatedImmediately(live, user, rotation, stored);
+        if (!revoked.Contains(current) && !isRotated)
         {
             var isPreviousRevoked = stored?.Previous is { } previous && revoked.Contains(previous.UserName);
             return (isPreviousRevoked ? stored! with { Previous = null } : stored, null);
@@ -169,7 +174,7 @@ internal sealed class CertificateNames(
             );
 
         var names = RotationNames.Unused(user, live.Uid);
-        if (!IsRotatedImmediately(live, user, stored))
+        if (!isRotated)
         {
             // The last reported name comes first, so that the clients with its certificate keep working.
             names = names.Prepend(RotationStep.CurrentNameOf(user, stored: null));
@@ -182,13 +187,13 @@ internal sealed class CertificateNames(
         return (null, names.First(name => name != inSecret && name != current && !revoked.Contains(name)));
     }
 
-    private static bool IsRotatedImmediately(KubeObject live, KafkaUser user, RotationState? stored)
+    private static bool IsRotatedImmediately(KubeObject live, KafkaUser user, string? rotation, RotationState? stored)
     {
         if (user.Spec.Authentication?.Rotation is not null || !RotationNames.FitsCertificateSuffix(user))
             return false;
         return stored is null
-            ? live.Status.HasCertificate && RotationOperation.FindRequest(live) is not null
-            : live.FindRotationValue() is { } request && request != stored.Request;
+            ? live.Status.HasCertificate && RotationOperation.IsDue(live, rotation)
+            : rotation is not null && rotation != stored.Request;
     }
 
     /// <summary>A user that works in this cluster must not lose its name to the history of an earlier one.</summary>

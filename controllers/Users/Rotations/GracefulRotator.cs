@@ -49,7 +49,7 @@ internal sealed class GracefulRotator(
         var liveSecret = await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken);
         CredentialReconciler.EnsureOwned(user, liveSecret);
         var currentSecret = await credentials.FindCurrentSecretAsync(user, liveSecret, cancellationToken);
-        var found = await FindStartAsync(live, RotationSecrets.Read(user, currentSecret), access, cancellationToken);
+        var found = await FindStartAsync(run, RotationSecrets.Read(user, currentSecret), access, cancellationToken);
         var check = inKafka.AreNewerThan(user, found.Stored)
             ? PasswordCheck.Outdated
             : await verifier.CheckAsync(run, user, found.Stored, inKafka, access, cancellationToken);
@@ -120,15 +120,19 @@ internal sealed class GracefulRotator(
 
     /// <summary>Corrects the state in the Secret with what Kafka and the history show about certificates.</summary>
     private async Task<RotationStart> FindStartAsync(
-        KubeObject live,
+        UserRun run,
         RotationState? inSecret,
         ClientAccess access,
         CancellationToken cancellationToken
     )
     {
+        var live = run.Resource.Live!;
         var user = ResourceJson.Read<KafkaUser>(live.Json);
         var admin = kafka.For(user.ClusterKey);
-        var request = live.FindRotationValue();
+        // After a restore without the status, only the Secret has the handled value.
+        if (run.IsFirst)
+            await histories.RetireRotationAsync(live, inSecret?.Request, cancellationToken);
+        var request = run.Rotation;
         var isRequested = request is not null && request != inSecret?.Request;
         var unknown = await new UnknownCertificates().FindAsync(admin, user, inSecret, cancellationToken);
         if (!isRequested)
@@ -147,6 +151,7 @@ internal sealed class GracefulRotator(
             stored = stored! with { UserName = newer, Previous = null };
         var (valid, replacement) = await certificateNames.AvoidRevokedAsync(
             live,
+            request,
             stored,
             inSecret?.UserName,
             access,
@@ -193,9 +198,8 @@ internal sealed class GracefulRotator(
         if (start.Replacement is { } name)
         {
             // Only a new name satisfies a pending request.
-            var request = user.FindRotationValue();
             var isNewName = name != user.Status?.Credentials?.ActiveUserName;
-            stored = new RotationState(name, desired, isNewName ? request : user.Status!.Rotation);
+            stored = new RotationState(name, desired, isNewName ? run.Rotation : user.Status!.Rotation);
         }
         else if (stored is null)
         {
@@ -218,7 +222,7 @@ internal sealed class GracefulRotator(
             desired = stored.Credential;
         }
 
-        return new(RotationStep.Of(user, stored, desired, start.Successor, time.GetUtcNow()));
+        return new(RotationStep.Of(user, stored, desired, start.Successor, run.Rotation, time.GetUtcNow()));
     }
 
     /// <summary>Writes the access of all names, and the current credential.</summary>

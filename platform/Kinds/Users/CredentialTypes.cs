@@ -11,7 +11,8 @@ public static class CredentialTypes
     /// <returns>Null if the manifest keeps the type of the live resource, or if no such credential was issued.</returns>
     public static NeededApproval? FindChange(KubeObject live, DesiredResource desired) =>
         ResourceJson.TryRead<KafkaUser>(live.Json) is { } previous
-        && UserRisks.RateLostCredential(previous, (KafkaUser)desired.Value, previous.Status) is { } loss
+        && UserRisks.RateLostCredential(previous, (KafkaUser)desired.Value, previous.Status, ObservedState.Unknown)
+            is { } loss
             ? NeededApproval.ForUpdate([loss], desired)
             : null;
 }

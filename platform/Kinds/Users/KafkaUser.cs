@@ -104,9 +104,6 @@ public sealed record KafkaUserStatus : ResourceStatus
     [Description("Last handled value of the gitopskafka.io/rotate annotation.")]
     public string? Rotation { get; init; }
 
-    [Description("The values of that annotation that were handled before. They request no further rotation.")]
-    public IReadOnlyList<string>? EarlierRotations { get; init; }
-
     [Description("Counts the replacements of the password, and returns to 1 after 128.")]
     public int? PasswordRevision { get; init; }
 

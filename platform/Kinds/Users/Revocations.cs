@@ -26,12 +26,10 @@ internal static class Revocations
         )
             return change;
         var desired = change.Desired?.Value as KafkaUser;
-        var request = live.FindRotationValue(desired?.FindRotationValue());
         var replacesNow =
-            desired?.Spec.Authentication is { Rotation: null }
+            desired is { Spec.Authentication.Rotation: null }
             && user.Status?.Secret is not null
-            && request is not null
-            && request != user.Status.Rotation;
+            && RotationValues.FindPending(desired, live, observed) is not null;
         var cluster = server as KafkaCluster;
         return change with { Effects = [.. change.Effects.SelectMany(DescribeEffect)] };
 

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
 
@@ -52,6 +53,12 @@ public sealed record UserHistory
     /// <summary>The UID of the last KafkaUser that found the principal in Kafka before its first write.</summary>
     public string? AdoptedBy { get; init; }
 
+    /// <summary>
+    /// The handled values of <see cref="MetadataKeys.Rotate"/> that the annotation no longer had afterward. They are
+    /// hashed, because long values could otherwise fill the record.
+    /// </summary>
+    public IReadOnlyList<string> Rotations { get; init; } = [];
+
     public bool HasPassword(Password password) =>
         Passwords.Count > 0 && Passwords.Contains(FingerprintOf(password, Salt), StringComparer.Ordinal);
 
@@ -60,6 +67,11 @@ public sealed record UserHistory
         IsIncomplete && !Generated.Contains(FingerprintOf(password, Salt, FastIterations), StringComparer.Ordinal);
 
     public bool HasCertificate(string name) => Certificates.Contains(name, StringComparer.Ordinal);
+
+    public bool HasRotation(string value) => Rotations.Contains(TextHash.Of(value), StringComparer.Ordinal);
+
+    public UserHistory WithRotation(string value) =>
+        HasRotation(value) ? this : this with { Rotations = [.. Rotations, TextHash.Of(value)] };
 
     public UserHistory WithPassword(Password password)
     {

@@ -86,13 +86,16 @@ public sealed class UserKind : ServerObjectKind<KafkaUser>, ILocallyPlannedKind,
         var user = (KafkaUser)resource;
         if (UserPlanning.FindListing(user, observed) is not { Users: var users } listing)
             return null;
+        var live = observed.Find(ResourceKinds.ObjectOf(user.Key));
+        var rotation = RotationValues.FindPending(user, live, observed);
         // The check for a lockout reads the other users too.
         if (ServerPolicy.Of(user.ClusterKey, observed) is { HasLimitedAccess: true } policy)
-            return (policy, listing);
-        var status = CredentialsStatus.Read(observed.Find(ResourceKinds.ObjectOf(user.Key)));
-        return RotationNames.AreUsedBy(user, status)
+            return (policy, listing, rotation);
+        var status = CredentialsStatus.Read(live);
+        var views = RotationNames.AreUsedBy(user, status)
             ? RotationPlan.SelectViews(user, status, users)
             : users.GetValueOrDefault(user.UserName, UserView.None);
+        return rotation is null ? views : (views, rotation);
     }
 
     public ClusterProfile? ProfileOf(Resource resource, IRelatedResources related) => null;

@@ -7,6 +7,9 @@ namespace GitOpsKafka.Platform.Kinds.Users;
 /// <summary>The records that outlive a KafkaUser.</summary>
 public static class UserOperations
 {
+    /// <summary>The <see cref="OperationKey.Request"/> of every record of the type <see cref="History"/>.</summary>
+    public const string HistoryRequest = "credentials";
+
     /// <summary>Removes a deleted user from Kafka when its cluster returns.</summary>
     public static OperationType Removal { get; } = new UserRemoval { IsCancelable = true, OutlivesResource = true };
 

@@ -37,8 +37,12 @@ internal static class UserPlanning
             return policy.Plan(difference, Comparison.Unknown with { Exclusion = rename });
 
         var view = listing.ViewOf(user.UserName);
-        var comparison = (policy.HasManagedSecurity ? RotationPlan.Compare(difference, user, listing.Users) : null)
-            ?? Compare(difference, user, view, policy);
+        var rotation = user.Spec.Authentication is null
+            ? null
+            : RotationValues.FindPending(user, difference.Live, observed);
+        var comparison = (
+            policy.HasManagedSecurity ? RotationPlan.Compare(difference, user, listing.Users, rotation) : null
+        ) ?? Compare(difference, user, view, policy, rotation);
         var lockout = observed.FindExternalCluster(user.ClusterKey) is { } cluster
             ? LockoutGuard.Check(cluster, listing, user, comparison.Effects)
             : null;
@@ -119,9 +123,14 @@ internal static class UserPlanning
         };
     }
 
-    private static Comparison Compare(ResourceDifference difference, KafkaUser user, UserView view, ServerPolicy policy)
+    private static Comparison Compare(
+        ResourceDifference difference,
+        KafkaUser user,
+        UserView view,
+        ServerPolicy policy,
+        string? rotation
+    )
     {
-        var rotation = user.Spec.Authentication is null ? null : PendingRotationRequest(difference, user);
         var isRotating = rotation is not null;
         // Until the status records a revision, an odd count may be the choice of another owner.
         var hasRevision = difference.Live?.Status.PasswordRevision is not null;
@@ -240,17 +249,6 @@ internal static class UserPlanning
         return recorded > 0 && authentication?.Password is null
             ? inKafka != recorded
             : PasswordRevisions.IsNewer(inKafka, PasswordRevisions.OrDeclared(recorded, authentication));
-    }
-
-    /// <summary>
-    /// Returns the value of the rotation annotation, from Git or set with kubectl. Returns null if there is none or a
-    /// worker has already handled it.
-    /// </summary>
-    internal static string? PendingRotationRequest(ResourceDifference difference, KafkaUser user)
-    {
-        var declared = user.FindRotationValue();
-        var request = difference.Live is { } live ? live.FindRotationValue(declared) : declared;
-        return request == difference.Live?.Status.Rotation ? null : request;
     }
 
     internal static QuotaLimits ToLimits(UserQuotas? quotas) =>

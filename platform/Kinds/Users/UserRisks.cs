@@ -25,7 +25,8 @@ internal static class UserRisks
             yield return new Hazard(RiskClass.AccessLoss, Print.Count(count, "ACL change"));
         foreach (var hazard in RateFirstAcl(after.Except(before), user, context))
             yield return hazard;
-        if (RateLostCredential(previous, user, (context.FindLive(user.Key) as KafkaUser)?.Status) is { } loss)
+        var status = (context.FindLive(user.Key) as KafkaUser)?.Status;
+        if (RateLostCredential(previous, user, status, context.Observed) is { } loss)
             yield return loss;
         else if (
             previous.Spec.Authentication is not null
@@ -37,8 +38,13 @@ internal static class UserRisks
     }
 
     /// <returns>Null if the clients can keep their credential. Only a change of its type has a result to approve.</returns>
-    public static Hazard? RateLostCredential(KafkaUser previous, KafkaUser user, KafkaUserStatus? status) =>
-        FindLostCredential(previous, user with { Status = status }) is { } cause
+    public static Hazard? RateLostCredential(
+        KafkaUser previous,
+        KafkaUser user,
+        KafkaUserStatus? status,
+        ObservedState observed
+    ) =>
+        FindLostCredential(previous, user, observed) is { } cause
             ? new Hazard(RiskClass.AccessLoss, cause)
             {
                 Result = IsIssued(previous, status) ? CredentialRules.FindTypeChange(previous, user) : null,
@@ -107,7 +113,7 @@ internal static class UserRisks
             ? status?.CertificateExpiry is not null
             : status is { PasswordRevision: not null } or { Secret: not null, CertificateExpiry: null };
 
-    private static string? FindLostCredential(KafkaUser previous, KafkaUser user)
+    private static string? FindLostCredential(KafkaUser previous, KafkaUser user, ObservedState observed)
     {
         if (previous.Spec.Authentication is not { } old)
             return null;
@@ -120,9 +126,13 @@ internal static class UserRisks
         // A graceful rotation has an effect of its own for the revocation.
         if (authentication.Rotation is not null)
             return null;
-        var request = user.FindRotationValue();
+        var request = user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate);
         var credential = authentication.Type == ListenerAuthenticationType.Mtls ? "certificate" : "password";
-        if (request is not null && request != previous.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate))
+        if (
+            request is not null
+            && request != previous.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate)
+            && !RotationValues.IsEarlier(request, user, observed)
+        )
             return $"a rotation of the {credential} without a grace period";
         return authentication.Password is not null && authentication.Password != old.Password
             ? "another source of the password"

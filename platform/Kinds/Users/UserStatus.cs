@@ -34,9 +34,6 @@ public static class UserStatus
         if (credential?.PasswordProblem is { } problem)
             message += $", but its password {problem}, so only clients that send exactly those bytes can log in";
         var status = Of(live, health ?? new Health.Ready("UserReady", message), now);
-        // A value that the annotation still has must rotate again if a restored Secret lacks it.
-        if (status.Rotation is { } last && last != credential?.Rotation && last != live.Annotation(MetadataKeys.Rotate))
-            status = status with { EarlierRotations = [.. (status.EarlierRotations ?? []).Union([last])] };
         return status with
         {
             UserName = userName,

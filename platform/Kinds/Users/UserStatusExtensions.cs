@@ -1,5 +1,4 @@
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
 
@@ -12,24 +11,6 @@ public static class UserStatusExtensions
         public bool WasIssuedCertificate =>
             user.Status.HasCertificate
             || (user.Status.UserName is not null && user.At("spec", "authentication")?.Text("type") == "mtls");
-
-        /// <summary>Returns the value of <see cref="MetadataKeys.Rotate"/>, unless it is an earlier one.</summary>
-        /// <param name="declared">The value in a manifest, which replaces the live one; null for none.</param>
-        public string? FindRotationValue(string? declared = null) =>
-            (declared ?? user.Annotation(MetadataKeys.Rotate)) is { } value
-            && !user.At("status", "earlierRotations").Items().Any(earlier => earlier.ValueEquals(value))
-                ? value
-                : null;
-    }
-
-    extension(KafkaUser user)
-    {
-        /// <summary>Returns the value of <see cref="MetadataKeys.Rotate"/>, unless it is an earlier one.</summary>
-        public string? FindRotationValue() =>
-            user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate) is { } value
-            && user.Status?.EarlierRotations?.Contains(value) != true
-                ? value
-                : null;
     }
 
     extension(LiveStatus status)

@@ -19,14 +19,16 @@ public sealed class RotationOperation : OperationType
     public override string WayOut =>
         $"A rotation completes once it has started. Before that, remove the annotation {MetadataKeys.Rotate}.";
 
-    /// <summary>Returns the request that the user's credential does not satisfy. A first credential is no rotation.</summary>
-    public static string? FindRequest(KubeObject live) =>
+    /// <summary>Returns whether a request must replace the credential. A first credential is no rotation.</summary>
+    /// <param name="request">The value of the annotation; null if there is none, or if it is an earlier one.</param>
+    public static bool IsDue(KubeObject live, string? request) =>
         live.Status is { Secret: not null, UserName: not null }
         && live.At("spec", "authentication") is not null
-        && live.FindRotationValue() is { } request
-        && request != live.Status.Rotation
-            ? request
-            : null;
+        && request is not null
+        && request != live.Status.Rotation;
+
+    public override ObjectKey? FindInputRecord(KubeObject live, ObservedState observed) =>
+        LiveRelatedResources.Read(live) is KafkaUser user ? RotationValues.FindHistoryKey(user, observed) : null;
 
     public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
     {
@@ -42,7 +44,10 @@ public sealed class RotationOperation : OperationType
             };
         }
 
-        if (FindRequest(live) is { } request)
+        var request = LiveRelatedResources.Read(live) is KafkaUser user
+            ? RotationValues.FindPending(user, live, observed)
+            : null;
+        if (IsDue(live, request))
         {
             yield return new DueOperation(TargetOf(live, request), description)
             {

@@ -12,11 +12,13 @@ namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
 /// </summary>
 internal static class RotationPlan
 {
+    /// <param name="rotation">The value of the annotation if it requests a rotation; otherwise null.</param>
     /// <returns>Null if the user does not have graceful rotation.</returns>
     public static Comparison? Compare(
         ResourceDifference difference,
         KafkaUser user,
-        ImmutableSortedDictionary<string, UserView> users
+        ImmutableSortedDictionary<string, UserView> users,
+        string? rotation
     )
     {
         var status = CredentialsStatus.Read(difference.Live);
@@ -26,10 +28,7 @@ internal static class RotationPlan
         var active = authentication is null ? user.UserName : RotationNames.Active(user, status);
         var inGrace = authentication is not null && status?.Previous is { Expired: not true } ? status.Previous : null;
         var expired = status?.Previous is { Expired: true } ? status.Previous : null;
-        var request =
-            authentication is not null && inGrace is null
-                ? UserPlanning.PendingRotationRequest(difference, user)
-                : null;
+        var request = inGrace is null ? rotation : null;
         var returnsToOwnName = inGrace is null && RotationNames.MustReturnFrom(user, active);
 
         var effects = new List<Effect>();

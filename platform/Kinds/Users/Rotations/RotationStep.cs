@@ -9,6 +9,9 @@ namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
 /// <param name="Provided">The user-provided password, or null if the credential is generated.</param>
 public sealed record RotationStep(RotationState State, string? NextName, Password? Provided, RotationAccess Access)
 {
+    /// <summary>The value of the annotation, unless it is an earlier one.</summary>
+    public string? Request { get; private init; }
+
     /// <summary>Whether the change replaces or revokes a credential.</summary>
     public bool IsTransition { get; private init; }
 
@@ -31,15 +34,16 @@ public sealed record RotationStep(RotationState State, string? NextName, Passwor
     /// The user-provided password, or else the stored, renewed or first credential for <see cref="CurrentNameOf"/>.
     /// </param>
     /// <param name="successor">The name that an unfinished or reverted rotation has given access, or null.</param>
+    /// <param name="request">The value for <see cref="Request"/>.</param>
     public static RotationStep Of(
         KafkaUser user,
         RotationState? stored,
         UserCredential resolved,
         string? successor,
+        string? request,
         DateTimeOffset now
     )
     {
-        var request = user.FindRotationValue();
         var provided = user.Spec.Authentication!.Password is null
             ? null
             : (resolved as UserCredential.WithPassword)?.Password;
@@ -62,6 +66,7 @@ public sealed record RotationStep(RotationState State, string? NextName, Passwor
         );
         return new RotationStep(state, next, provided, access)
         {
+            Request = request,
             IsTransition = next is not null || stored?.Previous != state.Previous,
         };
     }
@@ -69,10 +74,9 @@ public sealed record RotationStep(RotationState State, string? NextName, Passwor
     /// <summary>Returns the state in which the Secret has the next credential and the grace period starts.</summary>
     public RotationState Complete(UserCredential next, DateTimeOffset now)
     {
-        var request = Access.User.FindRotationValue();
         // The Secret and the status store whole seconds. Rounding up never shortens a grace period.
         var start = DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds() + 1);
-        return new RotationState(NextName!, next, request ?? State.Request)
+        return new RotationState(NextName!, next, Request ?? State.Request)
         {
             Previous = new ReplacedCredential(State.UserName, start),
         };
