@@ -73,6 +73,24 @@ public sealed class RevokedCredentialTests
         });
 
     [Fact]
+    public void Certificate_stays_revoked_after_a_rebuild_that_restores_a_history_in_the_spec() =>
+        _fixture.Run(User(Mtls, gracePeriod: null), async () =>
+        {
+            await DeleteUserAsync();
+            await RebuildAsync(hasProvidedCa: true);
+            await RestoreRecordAsync(json =>
+            {
+                json["spec"]!["history"] = json["history"]!.GetValue<string>();
+                json.Remove("history");
+            });
+
+            await _fixture.ApplyAsync();
+
+            Assert.NotEqual("checkout", (await _fixture.ReadLoginAsync()).Name);
+            Assert.DoesNotContain("checkout", await _fixture.NamesInKafkaAsync());
+        });
+
+    [Fact]
     public void Certificate_stays_revoked_after_a_generated_CA_has_replaced_the_provided_one() =>
         _fixture.Run(User(Mtls, gracePeriod: null), async () =>
         {
