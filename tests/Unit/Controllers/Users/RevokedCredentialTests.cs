@@ -686,6 +686,44 @@ public sealed class RevokedCredentialTests
             Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
         });
 
+    [Fact]
+    public void Revert_of_an_interrupted_rename_to_a_leftover_Secret_keeps_the_current_password() =>
+        _fixture.Run(User(Scram, gracePeriod: null), async () =>
+        {
+            var json = (await SaveSecretAsync()).ToNode();
+            var metadata = json["metadata"]!.AsObject();
+            foreach (var field in new[] { "uid", "resourceVersion", "managedFields", "creationTimestamp" })
+                metadata.Remove(field);
+            metadata["name"] = "login";
+            var leftover = KubeObject.Of(ResourceType.Secrets, json);
+            await Users.Api.ApplyAsync(leftover, new(MetadataKeys.FieldManager), default);
+            await _fixture.RotateAsync("leak");
+            var current = await _fixture.ReadLoginAsync();
+            var renamed = _fixture.Desired.Manifest.ToNode();
+            renamed["spec"]!["secret"] = new JsonObject { ["name"] = "login" };
+            Assert.IsType<SimulatedCrashException>(
+                await Record.ExceptionAsync(() => Users.ApplyAsync(World.Desired(renamed.ToJsonString()), Crash))
+            );
+
+            var resource = new TrackedResource(UserFixture.User);
+            resource.Assume(await Users.FindAsync(UserFixture.User));
+            await using var worker = Users.CreateWorker();
+            var revert = ChangeRequests.Of(_fixture.Desired, "revert", ChangeOperation.Update);
+            await worker
+                .GetRequiredService<ChangeRunner>()
+                .ApplyAsync(revert, _fixture.Desired, resource, default, default);
+
+            Assert.Equal(current, await _fixture.ReadLoginAsync());
+            Assert.True(await _fixture.WorksAsync(current));
+            Assert.Null(await Users.FindAsync(leftover.Key));
+
+            static void Crash(string write)
+            {
+                if (write == "apply Secret/streaming/login")
+                    throw new SimulatedCrashException(write);
+            }
+        });
+
     private bool Accepts(string password) => Users.Accepts(password) || Users.Accepts("checkout_alt", password);
 
     private Task ProvideAsync(string password) => _fixture.WriteSecretAsync("provided", ("password", password));
