@@ -73,7 +73,7 @@ internal sealed class KnownHosts
     )]
     private static bool MatchesHost(string hosts, string name)
     {
-        // Earlier releases accepted hashed names in a list too.
+        // Unlike in ssh, a hashed name also counts in a list. Skipping such a line could ignore a revocation.
         var patterns = hosts.Split(',').Select(pattern => IsHashOfName(pattern) ? name : pattern.ToLowerInvariant());
         return SshPatterns.MatchesList(name, string.Join(',', patterns));
 

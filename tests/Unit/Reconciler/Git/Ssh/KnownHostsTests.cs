@@ -38,6 +38,16 @@ public sealed class KnownHostsTests
     public void Unlisted_host_has_no_keys(string text) =>
         Assert.Empty(new KnownHosts(text, "evil.example.com", 22).Keys);
 
+    [Fact]
+    public void Revocation_applies_to_a_hashed_name_in_a_list()
+    {
+        var text = $"{Plain}@revoked mirror.example.com,{Hashed}";
+        var key = SshPublicKey.TryParse("ssh-ed25519", First)!;
+
+        Assert.True(new KnownHosts(Plain, "git.example.com", 22).Trusts(key));
+        Assert.False(new KnownHosts(text, "git.example.com", 22).Trusts(key));
+    }
+
     [Theory]
     [InlineData($"@revoked git.example.com ssh-ed25519 {First}")]
     [InlineData("git.example.com ssh-ed25519")]
