@@ -73,6 +73,24 @@ public sealed class RevokedCredentialTests
         });
 
     [Fact]
+    public void Certificate_stays_revoked_after_a_rebuild_that_restores_a_history_in_the_spec() =>
+        _fixture.Run(User(Mtls, gracePeriod: null), async () =>
+        {
+            await DeleteUserAsync();
+            await RebuildAsync(hasProvidedCa: true);
+            await RestoreRecordAsync(json =>
+            {
+                json["spec"]!["history"] = json["history"]!.GetValue<string>();
+                json.Remove("history");
+            });
+
+            await _fixture.ApplyAsync();
+
+            Assert.NotEqual("checkout", (await _fixture.ReadLoginAsync()).Name);
+            Assert.DoesNotContain("checkout", await _fixture.NamesInKafkaAsync());
+        });
+
+    [Fact]
     public void Certificate_stays_revoked_after_a_generated_CA_has_replaced_the_provided_one() =>
         _fixture.Run(User(Mtls, gracePeriod: null), async () =>
         {
@@ -666,6 +684,44 @@ public sealed class RevokedCredentialTests
             Assert.False(Accepts(leaked));
             await _fixture.RotateAsync("2027-02");
             Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
+        });
+
+    [Fact]
+    public void Revert_of_an_interrupted_rename_to_a_leftover_Secret_keeps_the_current_password() =>
+        _fixture.Run(User(Scram, gracePeriod: null), async () =>
+        {
+            var json = (await SaveSecretAsync()).ToNode();
+            var metadata = json["metadata"]!.AsObject();
+            foreach (var field in new[] { "uid", "resourceVersion", "managedFields", "creationTimestamp" })
+                metadata.Remove(field);
+            metadata["name"] = "login";
+            var leftover = KubeObject.Of(ResourceType.Secrets, json);
+            await Users.Api.ApplyAsync(leftover, new(MetadataKeys.FieldManager), default);
+            await _fixture.RotateAsync("leak");
+            var current = await _fixture.ReadLoginAsync();
+            var renamed = _fixture.Desired.Manifest.ToNode();
+            renamed["spec"]!["secret"] = new JsonObject { ["name"] = "login" };
+            Assert.IsType<SimulatedCrashException>(
+                await Record.ExceptionAsync(() => Users.ApplyAsync(World.Desired(renamed.ToJsonString()), Crash))
+            );
+
+            var resource = new TrackedResource(UserFixture.User);
+            resource.Assume(await Users.FindAsync(UserFixture.User));
+            await using var worker = Users.CreateWorker();
+            var revert = ChangeRequests.Of(_fixture.Desired, "revert", ChangeOperation.Update);
+            await worker
+                .GetRequiredService<ChangeRunner>()
+                .ApplyAsync(revert, _fixture.Desired, resource, default, default);
+
+            Assert.Equal(current, await _fixture.ReadLoginAsync());
+            Assert.True(await _fixture.WorksAsync(current));
+            Assert.Null(await Users.FindAsync(leftover.Key));
+
+            static void Crash(string write)
+            {
+                if (write == "apply Secret/streaming/login")
+                    throw new SimulatedCrashException(write);
+            }
         });
 
     private bool Accepts(string password) => Users.Accepts(password) || Users.Accepts("checkout_alt", password);
