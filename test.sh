@@ -176,19 +176,19 @@ in_background() {
 }
 
 # The tests start the programs many times, and ReadyToRun code saves most of the JIT compilation at each start.
-# Publishing for one runtime would change the lock files, so it uses its own.
+# Publishing for one runtime would change the lock files, so it uses its own. It reuses the libraries of the build.
 published=$PWD/artifacts/published
 if [[ ! $tier =~ ^(quick|unit)$ ]] && [ -z "$filter" ] && [ -z "${GITOPSKAFKA_PUBLISHED:-}" ]; then
-  rm -rf "$published/programs"
-  in_background "$dotnet" publish cli --configuration Release --output "$published/programs" --use-current-runtime \
-    --no-self-contained -p:PublishReadyToRun=true -p:RunAnalyzers=false -p:NuGetLockFilePath=obj/publish.lock.json \
-    --artifacts-path "$published/build" --verbosity quiet > "$results/publish.log" 2>&1 &
+  rm -rf "$published"
+  in_background "$dotnet" publish cli --configuration Release --output "$published" --use-current-runtime \
+    --no-self-contained -p:PublishReadyToRun=true "${analyzers[@]}" -p:NuGetLockFilePath=obj/publish.lock.json \
+    --verbosity quiet > "$results/publish.log" 2>&1 &
   publishing=$!
 fi
 await_publishing() {
   if [ -z "$publishing" ]; then return; fi
   if wait "$publishing"; then
-    export GITOPSKAFKA_PUBLISHED=$published/programs
+    export GITOPSKAFKA_PUBLISHED=$published
   else
     echo "test.sh: publishing failed (see $results/publish.log); the tests run the slower build output instead" >&2
   fi
