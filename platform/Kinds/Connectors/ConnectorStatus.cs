@@ -42,6 +42,9 @@ public static class ConnectorStatus
     public static KafkaConnectorStatus Of(KubeObject live, Health health, DateTimeOffset now)
     {
         var previous = ResourceJson.TryRead<KafkaConnector>(live.Json)?.Status ?? new KafkaConnectorStatus();
+        // The new conditions replace those that may be the only record of the mode Observe.
+        if (ExternalReasons.IsFromObserveMode(previous))
+            previous = previous with { OnlyObserved = true };
         return Conditions.NextStatus(previous, live, health, now);
     }
 

@@ -92,11 +92,9 @@ public sealed class RetainedAccessTests
             write.Target.StartsWith("kafka/", StringComparison.Ordinal)
             && write.Target.EndsWith($"/user/{user.Name}", StringComparison.Ordinal)
         );
-        Assert.Contains(
-            writes.TakeWhile(write => write != removal),
-            write =>
-                write.Target.EndsWith(record.Text("metadata", "name")!, StringComparison.Ordinal)
-                && removal.Time - write.Time < TimeSpan.FromSeconds(1)
+        Assert.Contains(writes.TakeWhile(write => write != removal), write =>
+            write.Target.EndsWith(record.Text("metadata", "name")!, StringComparison.Ordinal)
+            && removal.Time - write.Time < TimeSpan.FromSeconds(1)
         );
     }
 

@@ -1,6 +1,10 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Tests.Unit.Compatibility;
 
@@ -26,5 +30,11 @@ public sealed class ObservedStatusTests
         var resource = (IServerObject)ResourceJson.Read(ResourceKinds.Get(kind), json);
 
         Assert.Equal(adoptedName, resource.AdoptedName);
+        if (resource is KafkaConnector)
+        {
+            var live = KubeObject.Of(ResourceKinds.Get(kind).Type, JsonNode.Parse(json.GetRawText())!.AsObject());
+            var waiting = ConnectorStatus.Of(live, new Health.Retrying("Unreachable", "down"), default);
+            Assert.Equal(adoptedName is null, waiting.OnlyObserved == true);
+        }
     }
 }
