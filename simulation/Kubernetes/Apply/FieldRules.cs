@@ -83,7 +83,7 @@ internal sealed class FieldRules(ResourceType type)
             ],
             JsonArray list when MergeKeysOf(path) is { } keys => ListItems
                 .Of(list, keys, path)
-                .ConvertAll(item => new ChildField(item.Step, item.Item, path)),
+                .ConvertAll(item => new ChildField(item.Step, item.Item, path, IsItem: true)),
             _ => null,
         };
 
@@ -98,4 +98,4 @@ internal sealed class FieldRules(ResourceType type)
 
 /// <summary>A field of a map, or an item of a keyed list.</summary>
 /// <param name="Step">Its name in the <c>fieldsV1</c> notation.</param>
-internal sealed record ChildField(string Step, JsonNode? Value, string Path);
+internal sealed record ChildField(string Step, JsonNode? Value, string Path, bool IsItem = false);

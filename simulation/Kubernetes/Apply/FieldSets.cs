@@ -36,7 +36,7 @@ internal static class FieldSets
     public static FieldSet OfChild(ChildField child, FieldRules rules)
     {
         var set = Of(child.Value, rules, child.Path);
-        if (!child.Step.StartsWith("f:", StringComparison.Ordinal))
+        if (child.IsItem)
             set.MarkAsMember();
         return set;
     }

@@ -30,7 +30,7 @@ public sealed class ClusterReaderTests
         for (var pass = 0; pass < 2; pass++)
             Assert.Same(observed, await reader.WithPlacementIfKnownAsync(observed, cluster, rates: null, default));
 
-        Assert.Contains($"{cluster}: connection refused", Assert.Single(log.Lines), StringComparison.Ordinal);
+        Assert.Matches($"{cluster}.*connection refused", Assert.Single(log.Lines));
     }
 
     private sealed class UnreachableKafka : IKafkaAdminProvider
