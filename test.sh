@@ -176,11 +176,13 @@ in_background() {
 }
 
 # The tests start the programs many times, and ReadyToRun code saves most of the JIT compilation at each start.
-# Publishing for one runtime would change the lock files, so it uses its own. It reuses the libraries of the build.
+# Publishing for one runtime would change the lock files, so it uses its own. It reuses the libraries of the
+# build, which --use-current-runtime would compile again.
 published=$PWD/artifacts/published
 if [[ ! $tier =~ ^(quick|unit)$ ]] && [ -z "$filter" ] && [ -z "${GITOPSKAFKA_PUBLISHED:-}" ]; then
   rm -rf "$published"
-  in_background "$dotnet" publish cli --configuration Release --output "$published" --use-current-runtime \
+  runtime=$("$dotnet" msbuild cli -getProperty:NETCoreSdkPortableRuntimeIdentifier)
+  in_background "$dotnet" publish cli --configuration Release --output "$published" --runtime "$runtime" \
     --no-self-contained -p:PublishReadyToRun=true "${analyzers[@]}" -p:NuGetLockFilePath=obj/publish.lock.json \
     --verbosity quiet > "$results/publish.log" 2>&1 &
   publishing=$!

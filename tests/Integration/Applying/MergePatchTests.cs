@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
@@ -129,6 +128,6 @@ public sealed class MergePatchTests(BareApiServer server)
     private static Task<KubeObject> PatchAsync(IKubernetesApi api, KubeObject live, string name, string? value) =>
         api.ApplyAsync(live.ToAnnotationPatch(name, value), ApplyOptions.WorkerPatch, default);
 
-    private static ImmutableArray<string> OwnersOf(KubeObject live, string annotation) =>
-        FieldOwners.Of(live, [new($"metadata.annotations[{annotation}]", null, null)]);
+    private static string[] OwnersOf(KubeObject live, string annotation) =>
+        [.. FieldOwners.Of(live, [new($"metadata.annotations[{annotation}]", null, null)])];
 }

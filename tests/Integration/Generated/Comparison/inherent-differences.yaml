@@ -8,7 +8,7 @@
 
 - reason: An external server has a loopback address, which is not translated back in a hash or in compressed text.
   patterns:
-    - 'kubernetes/External\w+/\S+ metadata\.annotations\.gitopskafka\.io/desired-hash: \w+ → \w+'
+    - 'kubernetes/External\w+/\S+ (metadata\.annotations\.gitopskafka\.io/desired-hash|status\.lastApplied\.manifestHash): \w+ → \w+'
     - 'kubernetes/ConfigMap/\S+-baseline data\.baseline\.v1\.server: http\S+ → http://127\.0\.0\.1:'
 
 - reason: >-
