@@ -7,15 +7,16 @@ namespace GitOpsKafka.Tests.EndToEnd;
 [Collection(EmptyClusterCollection.Name)]
 public sealed class QuickStartTests(ITestOutputHelper output)
 {
-    /// <summary>The second scenario needs a real webhook, and shares this installation to save minutes.</summary>
+    /// <summary>Under soak, a second scenario shares this installation, because it needs a real webhook.</summary>
     [SkippableFact]
-    public Task Commands_print_what_the_page_shows_and_a_removed_cluster_comes_back() =>
+    public Task Commands_print_what_the_page_shows() =>
         EmptyCluster.RunAsync(output, async cluster =>
         {
             var differences = await new QuickStart(cluster).RunAsync();
 
             Assert.True(differences.Count == 0, string.Join('\n', differences));
             cluster.LogStep("quick start completed");
-            await new ClusterReturn(cluster).RunAsync();
+            if (Campaign.IsSoak)
+                await new ClusterReturn(cluster).RunAsync();
         });
 }

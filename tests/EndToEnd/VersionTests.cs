@@ -63,6 +63,7 @@ public sealed class VersionTests(RealPlatform platform, ITestOutputHelper output
         RunOnClusterAsync("4.2.1", "controllers", name => AssertServesAsync(name, name), useKubectl: true);
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task ZooKeeper_cluster_becomes_ready_and_serves_clients() =>
         RunOnClusterAsync("3.9.2", "zookeeper", async name =>
         {

@@ -88,10 +88,7 @@ public sealed class RetainedAccessTests
             return;
 
         // The record is Running before the removal, so that a cancellation cannot claim that nothing happened.
-        var removal = writes.Last(write =>
-            write.Target.StartsWith("kafka/", StringComparison.Ordinal)
-            && write.Target.EndsWith($"/user/{user.Name}", StringComparison.Ordinal)
-        );
+        var removal = writes.Last(write => write.Detail == "remove-password");
         Assert.Contains(writes.TakeWhile(write => write != removal), write =>
             write.Target.EndsWith(record.Text("metadata", "name")!, StringComparison.Ordinal)
             && removal.Time - write.Time < TimeSpan.FromSeconds(1)
