@@ -108,7 +108,7 @@ internal sealed class PostponedRemovals(
         if (cached.Find(ResourceKinds.ObjectOf(cluster)) is not { IsTerminating: false } server)
         {
             if (!await RetainsAccessAsync(cluster, cancellationToken))
-                await FinishAsync(OperationPhase.Withdrawn, $"{cluster} has no PVCs");
+                await WithdrawAsync($"{cluster} has no PVCs");
             return;
         }
 
@@ -119,7 +119,7 @@ internal sealed class PostponedRemovals(
             .ToList();
         if (successors.Exists(user => user.Status?.UserName is not null && Manages(user)))
         {
-            await FinishAsync(OperationPhase.Withdrawn, "the user is declared again");
+            await WithdrawAsync("the user is declared again");
             return;
         }
 
@@ -149,6 +149,12 @@ internal sealed class PostponedRemovals(
         }
 
         bool Manages(KafkaUser user) => RotationNames.Managed(user, user.Status?.Credentials).Contains(name);
+
+        // The result Withdrawn claims that Kafka has received nothing.
+        Task WithdrawAsync(string cause) =>
+            operation.Record.IsWaiting
+                ? FinishAsync(OperationPhase.Withdrawn, cause)
+                : FinishAsync(OperationPhase.Unconfirmed, $"{cause}, but Kafka may have applied the removal");
 
         async Task FinishAsync(OperationPhase result, string? message)
         {
