@@ -39,7 +39,9 @@ internal sealed class UserHistories(
         if (value is null || value == live.Status.Rotation)
             return value;
         var history = await ReadAsync(ResourceJson.Read<KafkaUser>(live.Json), cancellationToken);
-        return history.HasRotation(value) ? null : value;
+        // The first credential of a recreated user satisfies the value that it has kept, so the status reports it again.
+        var isKept = live.Status.UserName is null && history.IsLastRotation(value);
+        return history.HasRotation(value) && !isKept ? null : value;
     }
 
     /// <summary>

@@ -54,10 +54,13 @@ public sealed record UserHistory
     public string? AdoptedBy { get; init; }
 
     /// <summary>
-    /// The handled values of <see cref="MetadataKeys.Rotate"/> that the annotation no longer had afterward. They are
-    /// hashed, because long values could otherwise fill the record.
+    /// The handled values of <see cref="MetadataKeys.Rotate"/> that the annotation no longer had afterward, or whose
+    /// resource was deleted. They are hashed, because long values could otherwise fill the record.
     /// </summary>
     public IReadOnlyList<string> Rotations { get; init; } = [];
+
+    /// <summary>The entry of <see cref="Rotations"/> that a deleted user had last, until another one is listed.</summary>
+    public string? LastRotation { get; init; }
 
     public bool HasPassword(Password password) =>
         Passwords.Count > 0 && Passwords.Contains(FingerprintOf(password, Salt), StringComparer.Ordinal);
@@ -70,8 +73,15 @@ public sealed record UserHistory
 
     public bool HasRotation(string value) => Rotations.Contains(TextHash.Of(value), StringComparer.Ordinal);
 
-    public UserHistory WithRotation(string value) =>
-        HasRotation(value) ? this : this with { Rotations = [.. Rotations, TextHash.Of(value)] };
+    public bool IsLastRotation(string value) => LastRotation == TextHash.Of(value);
+
+    public UserHistory WithRotation(string value)
+    {
+        var listed = HasRotation(value) ? this : this with { Rotations = [.. Rotations, TextHash.Of(value)] };
+        return listed with { LastRotation = null };
+    }
+
+    public UserHistory WithLastRotation(string value) => WithRotation(value) with { LastRotation = TextHash.Of(value) };
 
     public UserHistory WithPassword(Password password)
     {

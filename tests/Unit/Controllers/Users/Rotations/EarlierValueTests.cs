@@ -50,6 +50,47 @@ public sealed class EarlierValueTests
             Assert.True(await _fixture.WorksAsync(login));
         });
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData("5m")]
+    public void Last_value_of_a_deleted_user_does_not_rotate_the_recreated_one(string? gracePeriod) =>
+        _fixture.Run(User(Scram, gracePeriod), async () =>
+        {
+            await RotateAsync("first");
+            await DeleteUserAsync();
+            await _fixture.ApplyAsync();
+            var login = await _fixture.ReadLoginAsync();
+
+            await RotateAsync("first");
+
+            Assert.Equal(login, await _fixture.ReadLoginAsync());
+            Assert.True(await _fixture.WorksAsync(login));
+        });
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("5m")]
+    public void User_that_is_recreated_with_its_last_value_reports_it(string? gracePeriod) =>
+        _fixture.Run(User(Scram, gracePeriod), async () =>
+        {
+            await RotateAsync("first");
+            await DeleteUserAsync();
+            await _fixture.Users.ApplyObjectAsync(_fixture.Desired.Manifest);
+
+            await _fixture.RotateAsync("first");
+
+            Assert.Equal("first", (await _fixture.StatusAsync()).Rotation);
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
+        });
+
+    private Task DeleteUserAsync() =>
+        _fixture.Users.RunWithLoopsAsync(async worker =>
+        {
+            await _fixture.Users.PruneAsync(worker);
+            await _fixture.Users.WaitAsync(5);
+            Assert.Null(await _fixture.Users.FindAsync(UserFixture.User));
+        });
+
     private async Task RotateAsync(string value)
     {
         await _fixture.RotateAsync(value);
