@@ -34,6 +34,9 @@ public sealed record Change(
     /// </summary>
     public bool IsInProgress { get; init; }
 
+    /// <summary>Whether a change only seems to be in progress, because the resource has no status, as after a restore.</summary>
+    public bool LacksStatus { get; init; }
+
     /// <summary>
     /// Whether the worker recognizes the work by <see cref="Id"/>, as for a rebalance. The id contains no commit, and
     /// the change is never published under the id of an earlier change.

@@ -224,6 +224,7 @@ public static class Planner
         return change with
         {
             IsInProgress = true,
+            LacksStatus = live.ObservedGeneration is not > 0,
             Step = ReconcileProgress.CurrentStep(live),
             Confirmation = UpdateConfirmation.RequestOf(live),
         };

@@ -11,6 +11,9 @@ internal sealed class ProgressWatchdog(TimeProvider time, TimeSpan firstTimeout)
 {
     private const int MaxDoublings = 4;
 
+    /// <summary>A worker that has a request writes the first status within this time.</summary>
+    private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(30);
+
     private readonly Dictionary<ResourceKey, (string Fingerprint, long Since, int Repeats)> _inProgress = [];
 
     /// <summary>Updates the timers from the plan of a pass.</summary>
@@ -26,9 +29,12 @@ internal sealed class ProgressWatchdog(TimeProvider time, TimeSpan firstTimeout)
         }
     }
 
-    public bool HasTimedOut(ResourceKey key) =>
-        _inProgress.TryGetValue(key, out var entry)
-        && time.GetElapsedTime(entry.Since) >= firstTimeout * (1 << entry.Repeats);
+    public bool HasTimedOut(Change change)
+    {
+        var timeout = change.LacksStatus && StatusTimeout < firstTimeout ? StatusTimeout : firstTimeout;
+        return _inProgress.TryGetValue(change.Key, out var entry)
+            && time.GetElapsedTime(entry.Since) >= timeout * (1 << entry.Repeats);
+    }
 
     /// <summary>Records a published request.</summary>
     public void RecordRequest(ResourceKey key)

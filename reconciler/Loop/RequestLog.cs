@@ -93,7 +93,7 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
         if (change.IsInProgress)
         {
             var isScheduled = change is { Failure.IsRetryPending: true, Blocked: null };
-            if (isScheduled || !_watchdog.HasTimedOut(change.Key))
+            if (isScheduled || !_watchdog.HasTimedOut(change))
                 return false;
         }
 
