@@ -53,6 +53,8 @@ internal sealed class CommitOrigins
     /// <param name="live">The live resource; null if it does not exist.</param>
     public Commit? Find(Change change, KubeObject? live)
     {
+        if (change.IsOnlyMove && FindMove(change.Desired!) is { } move)
+            return move;
         var first = _first!;
         var isOwned = live?.Label(MetadataKeys.Source) == first.Commit.SourceLabel;
         var isApplied =
@@ -99,6 +101,9 @@ internal sealed class CommitOrigins
             .Where(past => FindLastEdit(desired, [past]) is not null)
             .Skip(1)
             .Any();
+
+    private Commit? FindMove(DesiredResource desired) =>
+        _active!.History.FirstOrDefault(past => past.ChangesFile(FileOf(desired)))?.Commit;
 
     /// <summary>The resources of one commit share an instance, because there can be thousands of them.</summary>
     private void Record(ResourceKey key, Commit? edit, Revision revision)

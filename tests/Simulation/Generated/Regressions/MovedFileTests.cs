@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Tests.Simulation.Operations;
 using GitOpsKafka.Tests.Support.Generated.Model;
 
@@ -17,13 +18,16 @@ public sealed class MovedFileTests
             var writes = cluster.Platform.Writes.Count;
             Assert.Empty((await cluster.Platform.PlanAsync(moved)).Plan.Changes);
 
-            await cluster.Platform.PushAsync(new HistoryStep("Move the file", moved));
+            var move = await cluster.Platform.PushAsync(new HistoryStep("Move the file", moved));
             Assert.True(await cluster.Platform.SettleAsync());
             Assert.Empty(await cluster.Platform.FindProblemsAsync());
             Assert.Empty(cluster.Platform.Events.OfType<PlatformEvent.DriftDetected>());
 
             Assert.Equal("kafka/orders.yaml", ManifestOrigin.Of(cluster.Live)?.Path);
-            Assert.True(cluster.Platform.Events.OfType<PlatformEvent.ChangeRequested>().Last().IsOnlyMove);
+            var request = cluster.Platform.Events.OfType<PlatformEvent.ChangeRequested>().Last();
+            Assert.True(request.IsOnlyMove);
+            Assert.Contains($"commit {move[..8]} by Ada", EventText.Describe(request), StringComparison.Ordinal);
+            Assert.NotEqual(move, AppliedManifest.Of(cluster.Live)!.ChangedIn);
             Assert.DoesNotContain(cluster.Platform.Writes.Skip(writes), write =>
                 write.Target.StartsWith("kafka/", StringComparison.Ordinal)
             );
