@@ -9,8 +9,7 @@ public sealed class QuickStartTests(ITestOutputHelper output)
 {
     /// <summary>Under soak, a second scenario shares this installation, because it needs a real webhook.</summary>
     [SkippableFact]
-    public Task Commands_print_what_the_page_shows() =>
-        EmptyCluster.RunAsync(output, async cluster =>
+    public Task Commands_print_what_the_page_shows() => EmptyCluster.RunAsync(output, async cluster =>
         {
             var differences = await new QuickStart(cluster).RunAsync();
 
