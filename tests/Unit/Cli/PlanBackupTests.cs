@@ -227,11 +227,10 @@ public sealed class PlanBackupTests : IDisposable
             """;
 
     private static DesiredResource Backup(string spec = "\"interval\":\"1m\"", string? source = null) =>
-        World.Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaBackup","metadata":{"name":"orders","namespace":"streaming"},
-             "spec":{"clusterRef":{"name":"orders"}, {{source ?? Source("https://s3.example.com")}}, {{spec}} } }
-            """
+        World.Manifest(
+            "KafkaBackup",
+            "orders",
+            $$""" "clusterRef":{"name":"orders"}, {{source ?? Source("https://s3.example.com")}}, {{spec}} """
         );
 
     private static void WithCheckpoint(JsonObject json) =>

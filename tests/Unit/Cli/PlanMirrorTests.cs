@@ -8,7 +8,7 @@ namespace GitOpsKafka.Tests.Unit.Cli;
 /// <summary>Tests what <c>plan</c> reports about the retention of a mirror's topics.</summary>
 public sealed class PlanMirrorTests : IDisposable
 {
-    private static readonly DesiredResource Source = Resource(
+    private static readonly DesiredResource Source = World.Manifest(
         "KafkaCluster",
         "old",
         """ "version":"4.2.1","controllers":{"replicas":3},"brokers":{"replicas":3},"config":{"log.retention.hours":720} """
@@ -16,7 +16,7 @@ public sealed class PlanMirrorTests : IDisposable
 
     private static readonly DesiredResource Connect = World.Connect(""" "secrets":[{"name":"legacy-mirror"}] """);
 
-    private static readonly DesiredResource Mirror = Resource(
+    private static readonly DesiredResource Mirror = World.Manifest(
         "KafkaMirror",
         "legacy",
         """ "connectRef":{"name":"shop"},"sourceRef":{"name":"old"},"topics":{"include":["orders.*"]} """
@@ -87,16 +87,9 @@ public sealed class PlanMirrorTests : IDisposable
     }
 
     private static DesiredResource SourceTopic(string config) =>
-        Resource(
+        World.Manifest(
             "KafkaTopic",
             "old-orders",
             $$""" "clusterRef":{"name":"old"},"topicName":"orders.v1","config":{{config}} """
-        );
-
-    private static DesiredResource Resource(string kind, string name, string spec) =>
-        World.Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"{{kind}}","metadata":{"name":"{{name}}","namespace":"streaming"},"spec":{ {{spec}} } }
-            """
         );
 }

@@ -166,13 +166,11 @@ public sealed class PlanOutlineTests : IDisposable
         string volumes = OldVolume,
         string config = """{"log.cleaner.threads":1}"""
     ) =>
-        World.Desired(
+        World.ClusterOf(
             $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster",
-             "metadata":{"name":"orders","namespace":"streaming"},
-             "spec":{"version":"{{version}}","config":{{config}},
-               "controllers":{"replicas":3,"storage":{"volumes":[{{OldVolume}}]} },
-               "brokers":{"replicas":3,"storage":{"volumes":[{{volumes}}]} } } }
+            "version":"{{version}}","config":{{config}},
+            "controllers":{"replicas":3,"storage":{"volumes":[{{OldVolume}}]} },
+            "brokers":{"replicas":3,"storage":{"volumes":[{{volumes}}]} }
             """
         );
 

@@ -11,12 +11,7 @@ public sealed class PlanSourceTests : IDisposable
 
     public PlanSourceTests()
     {
-        var source = World.Desired(
-            """
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"GitSource",
-             "metadata":{"name":"a","namespace":"streaming"},"spec":{"url":"https://git.example.com/a.git"} }
-            """
-        );
+        var source = World.Manifest("GitSource", "a", """ "url":"https://git.example.com/a.git" """);
         var live = new World().Has(source).Has(World.Cluster()).HasNodesOf(World.Cluster());
         foreach (var topic in new[] { World.Topic(), World.Topic("removed") })
             live.Has(topic, json => json["metadata"]!["labels"]!["gitopskafka.io/source"] = "streaming_a");

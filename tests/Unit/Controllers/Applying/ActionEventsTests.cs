@@ -96,12 +96,7 @@ public sealed class ActionEventsTests
         );
 
     private static DesiredResource Cluster(int controllers, string config = "{}") =>
-        World.Desired(
-            $$"""
-            {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster", "metadata": {"name": "orders", "namespace": "streaming"},
-             "spec": {"version": "4.2.1", "controllers": {"replicas": {{controllers}} }, "brokers": {"replicas": 1}, "config": {{config}} } }
-            """
-        );
+        World.Cluster(brokers: 1, config: config, controllers: controllers);
 
     private static async Task<IReadOnlyList<string>> EventsAsync(SimulatedPlatform platform) =>
         [

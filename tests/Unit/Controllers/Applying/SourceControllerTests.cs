@@ -15,8 +15,11 @@ public sealed class SourceControllerTests
     [Fact]
     public async Task GitSource_from_Git_is_applied_as_written_and_deleted_with_its_manifest()
     {
-        var source = World.Desired(
-            """{"apiVersion":"gitopskafka.io/v1alpha1","kind":"GitSource","metadata":{"name":"payments","namespace":"payments"},"spec":{"url":"https://git.example.com/payments.git"} }"""
+        var source = World.Manifest(
+            "GitSource",
+            "payments",
+            """ "url":"https://git.example.com/payments.git" """,
+            "payments"
         );
         var clock = new FakeTimeProvider(World.Commit.Time);
         var api = new SimulatedKubernetes(clock, new Random(1));

@@ -13,13 +13,9 @@ namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
 
 public sealed class TopicSizeTests
 {
-    private static readonly DesiredResource Cluster = World.Desired(
-        """
-        {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster",
-         "metadata": {"name": "orders", "namespace": "streaming"},
-         "spec": {"version": "4.2.1", "controllers": {"replicas": 1}, "brokers": {"replicas": 3},
-                  "config": {"num.partitions": 4, "default.replication.factor": 2}}}
-        """
+    private static readonly DesiredResource Cluster = World.Cluster(
+        config: """{"num.partitions": 4, "default.replication.factor": 2}""",
+        controllers: 1
     );
 
     private readonly SimulatedPlatform _platform = new();

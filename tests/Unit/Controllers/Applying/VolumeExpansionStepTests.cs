@@ -258,10 +258,9 @@ public sealed class VolumeExpansionStepTests
         TestWorkerServices.Create(api, platform.Kafka, platform.Clock).BuildServiceProvider();
 
     private static DesiredResource Cluster(string size) =>
-        World.Desired(
+        World.ClusterOf(
             $$"""
-            {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster", "metadata": {"name": "orders", "namespace": "streaming"},
-             "spec": {"version": "4.2.1", "brokers": {"replicas": 2, "storage": {"volumes": [{"id": 0, "size": "{{size}}"}]} } } }
+            "version": "4.2.1", "brokers": {"replicas": 2, "storage": {"volumes": [{"id": 0, "size": "{{size}}"}]} }
             """
         );
 }

@@ -24,10 +24,9 @@ public sealed class CertificateOrderTests : IDisposable
     [Fact]
     public async Task Certificates_are_written_before_the_StatefulSet_that_needs_them()
     {
-        var desired = World.Desired(
+        var desired = World.ClusterOf(
             """
-            {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster", "metadata": {"name": "orders", "namespace": "streaming"},
-             "spec": {"version": "4.2.1", "brokers": {"replicas": 2}, "listeners": [{"name": "tls", "port": 9093, "tls": true}]} }
+            "version": "4.2.1", "brokers": {"replicas": 2}, "listeners": [{"name": "tls", "port": 9093, "tls": true}]
             """
         );
         await using var services = CreateServices();
@@ -45,11 +44,10 @@ public sealed class CertificateOrderTests : IDisposable
     [Fact]
     public async Task Brokers_are_not_created_until_the_user_provided_listener_certificate_exists()
     {
-        var desired = World.Desired(
+        var desired = World.ClusterOf(
             """
-            {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster", "metadata": {"name": "orders", "namespace": "streaming"},
-             "spec": {"version": "4.2.1", "brokers": {"replicas": 2},
-              "listeners": [{"name": "public", "port": 9094, "type": "nodeport", "tls": true, "external": {"certificateAndKey": {"secretName": "kafka-public"} } }]} }
+            "version": "4.2.1", "brokers": {"replicas": 2},
+            "listeners": [{"name": "public", "port": 9094, "type": "nodeport", "tls": true, "external": {"certificateAndKey": {"secretName": "kafka-public"} } }]
             """
         );
         await using var services = CreateServices();

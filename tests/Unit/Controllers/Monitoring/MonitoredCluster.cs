@@ -71,13 +71,11 @@ internal sealed class MonitoredCluster
         WithMonitoring($$"""{"canary": {"enabled": true}, "objectives": {{objectives}} }""", heap);
 
     public static DesiredResource WithMonitoring(string monitoring, string heap = "1Gi") =>
-        World.Desired(
+        World.ClusterOf(
             $$"""
-            {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster",
-             "metadata": {"name": "orders", "namespace": "streaming"},
-             "spec": {"version": "4.2.1", "controllers": {"replicas": 1}, "rolling": {"deadlinePerNode": "1m"},
-                      "brokers": {"replicas": {{Brokers}}, "jvm": {"heap": "{{heap}}"} },
-                      "monitoring": {{monitoring}} } }
+            "version": "4.2.1", "controllers": {"replicas": 1}, "rolling": {"deadlinePerNode": "1m"},
+            "brokers": {"replicas": {{Brokers}}, "jvm": {"heap": "{{heap}}"} },
+            "monitoring": {{monitoring}}
             """
         );
 

@@ -131,12 +131,5 @@ public sealed class SlaHistoryLoopTests
             Assert.Empty(cluster.Events<PlatformEvent.ChangeProgressed>());
         });
 
-    private static DesiredResource Topic(int replicas) =>
-        World.Desired(
-            $$"""
-            {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaTopic",
-             "metadata": {"name": "refunds", "namespace": "streaming"},
-             "spec": {"clusterRef": {"name": "orders"}, "partitions": 1, "replicationFactor": {{replicas}} } }
-            """
-        );
+    private static DesiredResource Topic(int replicas) => World.Topic("refunds", partitions: 1, replicas: replicas);
 }

@@ -64,12 +64,10 @@ public sealed class DiskLossRecorderTests
     private Task CheckAsync(VoterView[] observers, VoterView? voter = null, int brokers = 2)
     {
         const string Storage = """ "storage": {"volumes": [{"id": 0, "size": "1Gi"}]} """;
-        var cluster = World.Desired(
+        var cluster = World.ClusterOf(
             $$"""
-            {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster",
-             "metadata": {"name": "orders", "namespace": "streaming"},
-             "spec": {"version": "4.2.1", "controllers": {"replicas": 1, {{Storage}} },
-                      "brokers": {"replicas": {{brokers}}, {{Storage}} } } }
+            "version": "4.2.1", "controllers": {"replicas": 1, {{Storage}} },
+            "brokers": {"replicas": {{brokers}}, {{Storage}} }
             """
         );
         var quorum = new QuorumView(1000, voter is null ? [] : [voter]) { Observers = [.. observers] };

@@ -213,11 +213,5 @@ public sealed class QuorumMembershipStepTests
                 .Order(StringComparer.Ordinal),
         ];
 
-    private static DesiredResource Cluster(int controllers) =>
-        World.Desired(
-            $$"""
-            {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster", "metadata": {"name": "orders", "namespace": "streaming"},
-             "spec": {"version": "4.2.1", "controllers": {"replicas": {{controllers}} }, "brokers": {"replicas": 1} } }
-            """
-        );
+    private static DesiredResource Cluster(int controllers) => World.Cluster(brokers: 1, controllers: controllers);
 }

@@ -85,10 +85,11 @@ public sealed class RegistryLifecycleTests
     public void Subject_referenced_only_by_deleted_schemas_is_kept_when_its_resource_is_deleted() =>
         _fixture.Run(async () =>
         {
-            var returns = World.Desired(
+            var returns = World.Manifest(
+                "Schema",
+                "returns-value",
                 """
-                {"apiVersion":"gitopskafka.io/v1alpha1","kind":"Schema","metadata":{"name":"returns-value","namespace":"streaming"},
-                 "spec":{"schemaRegistryRef":{"name":"shop"},"schema":"{\"type\":\"string\"}","references":[{"name":"Order","subject":"orders-value","version":1}] } }
+                "schemaRegistryRef":{"name":"shop"},"schema":"{\"type\":\"string\"}","references":[{"name":"Order","subject":"orders-value","version":1}]
                 """
             );
             await _fixture.ApplyAsync(World.Subject());

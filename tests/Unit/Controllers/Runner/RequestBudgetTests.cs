@@ -74,13 +74,9 @@ public sealed class RequestBudgetTests
         );
 
     private static DesiredResource User(int index) =>
-        World.Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaUser",
-             "metadata":{"name":"shop-{{index}}","namespace":"streaming"},
-             "spec":{"clusterRef":{"name":"orders"},"authentication":{"type":"scram-sha-512"},
-                     "quotas":{"requestPercentage":50} } }
-            """
+        World.User(
+            """ "authentication":{"type":"scram-sha-512"},"quotas":{"requestPercentage":50} """,
+            name: $"shop-{index}"
         );
 
     private async Task HandleAllAsync(Func<int, DesiredResource> resourceAt, long sequence)

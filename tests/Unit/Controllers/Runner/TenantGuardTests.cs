@@ -205,12 +205,7 @@ public sealed class TenantGuardTests
         );
 
     private static DesiredResource Resource(string kind, string name, string spec) =>
-        World.Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"{{kind}}","metadata":{"name":"{{name}}","namespace":"shop"},
-             "spec":{"clusterRef":{"name":"orders","namespace":"streaming"}, {{spec}} } }
-            """
-        );
+        World.Manifest(kind, name, $$""" "clusterRef":{"name":"orders","namespace":"streaming"}, {{spec}} """, "shop");
 
     private Task<KubeObject> ShareAsync(string tenant) =>
         _platform.ApplyAsync(

@@ -67,10 +67,9 @@ internal sealed class ScalingFixture
         CancellationToken superseded = default
     )
     {
-        var desired = World.Desired(
+        var desired = World.ClusterOf(
             $$"""
-            {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster", "metadata": {"name": "orders", "namespace": "streaming"},
-             "spec": {"version": "4.2.1", "image": "{{image}}", "controllers": {"replicas": 1}, "brokers": {"replicas": {{brokers}}, "storage": {"reclaimPolicy": "Delete", "volumes": [{"id": 0, "size": "{{VolumeSize}}"}]} }, "rebalance": {{rebalance}} } }
+            "version": "4.2.1", "image": "{{image}}", "controllers": {"replicas": 1}, "brokers": {"replicas": {{brokers}}, "storage": {"reclaimPolicy": "Delete", "volumes": [{"id": 0, "size": "{{VolumeSize}}"}]} }, "rebalance": {{rebalance}}
             """
         );
         await using var worker = TestWorkerServices

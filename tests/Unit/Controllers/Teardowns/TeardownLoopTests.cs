@@ -22,12 +22,11 @@ namespace GitOpsKafka.Tests.Unit.Controllers.Teardowns;
 /// </summary>
 public sealed class TeardownLoopTests
 {
-    private static readonly DesiredResource Cluster = World.Desired(
+    private static readonly DesiredResource Cluster = World.ClusterOf(
         """
-        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-         "spec":{"version":"4.2.1",
-          "controllers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"1Gi"}]} },
-          "brokers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"1Gi"}],"reclaimPolicy":"Delete"} } } }
+        "version":"4.2.1",
+        "controllers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"1Gi"}]} },
+        "brokers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"1Gi"}],"reclaimPolicy":"Delete"} }
         """
     );
 

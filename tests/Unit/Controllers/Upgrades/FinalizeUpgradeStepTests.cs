@@ -107,11 +107,9 @@ public sealed class FinalizeUpgradeStepTests
     public void Soak_time_may_exceed_the_progress_deadline() =>
         Run(async platform =>
         {
-            var soaked = World.Desired(
-                """
-                {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-                 "spec":{"version":"4.3.1","controllers":{"replicas":3},"brokers":{"replicas":3},"upgrade":{"soak":"5m"},"rolling":{"deadlinePerNode":"1m"} } }
-                """
+            var soaked = World.Cluster(
+                version: "4.3.1",
+                spec: """ "upgrade":{"soak":"5m"},"rolling":{"deadlinePerNode":"1m"} """
             );
             Assert.IsType<Outcome.Applied>(await ApplyAsync(platform, platform.Kafka, soaked, change: null));
             var startedAt = platform.Clock.GetUtcNow();

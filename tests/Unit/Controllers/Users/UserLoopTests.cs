@@ -24,12 +24,7 @@ public sealed class UserLoopTests
         "*"
     );
 
-    private static readonly DesiredResource Billing = World.Desired(
-        """
-        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaUser","metadata":{"name":"billing","namespace":"streaming"},
-         "spec":{"clusterRef":{"name":"orders"},"authentication":{"type":"scram-sha-512"} } }
-        """
-    );
+    private static readonly DesiredResource Billing = World.User(name: "billing");
 
     private readonly UserFixture _fixture = new();
 

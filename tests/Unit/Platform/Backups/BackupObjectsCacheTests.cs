@@ -15,10 +15,13 @@ public sealed class BackupObjectsCacheTests
     private static readonly DesiredResource Cluster = World.Cluster();
 
     private static readonly KafkaBackup Backup = (KafkaBackup)
-        Manifest(
-            "KafkaBackup",
-            """{"clusterRef": {"name": "orders"}, "storage": {"s3": {"bucket": "kafka-backups"}}}"""
-        ).Value;
+        World
+            .Manifest(
+                "KafkaBackup",
+                "orders",
+                """ "clusterRef": {"name": "orders"}, "storage": {"s3": {"bucket": "kafka-backups"}} """
+            )
+            .Value;
 
     private readonly BackupObjectsCache _cache = new();
     private readonly BackupIdentity _identity = BackupIdentity.Of(Backup, "uid-1");
@@ -59,7 +62,7 @@ public sealed class BackupObjectsCacheTests
     public void Comparison_follows_the_spec_the_image_and_the_related_resources()
     {
         var edited = Backup with { Metadata = Backup.Metadata with { Generation = 2 } };
-        var registry = Manifest("SchemaRegistry", """{"clusterRef": {"name": "orders"}}""");
+        var registry = World.Manifest("SchemaRegistry", "orders", """ "clusterRef": {"name": "orders"} """);
 
         AssertComparedAgain(BackupIdentity.Of(edited, "uid-1"), Image, _observed);
         AssertComparedAgain(_identity, Image with { PullSecrets = ["registry"] }, _observed);
@@ -73,16 +76,4 @@ public sealed class BackupObjectsCacheTests
 
     private void AssertComparedAgain(BackupIdentity identity, WorkerImage image, ObservedState observed) =>
         Assert.NotSame(_cache.Compare(_identity, Image, _observed), _cache.Compare(identity, image, observed));
-
-    private static DesiredResource Manifest(string kind, string spec) =>
-        World.Desired(
-            $$"""
-            {
-              "apiVersion": "{{ResourceKinds.ApiVersion}}",
-              "kind": "{{kind}}",
-              "metadata": {"name": "orders", "namespace": "streaming"},
-              "spec": {{spec}}
-            }
-            """
-        );
 }

@@ -14,22 +14,22 @@ public sealed class JavaClientSettingsTests
 {
     private static readonly KafkaCluster Cluster = (KafkaCluster)
         World
-            .Desired(
+            .Manifest(
+                "KafkaCluster",
+                "old",
                 """
-                {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"old","namespace":"streaming"},
-                 "spec":{"version":"4.2.1","controllers":{"replicas":3},"brokers":{"replicas":3},
-                  "listeners":[{"name":"login","port":9093,"tls":true,"authentication":{"type":"scram-sha-512"}}]}}
+                "version":"4.2.1","controllers":{"replicas":3},"brokers":{"replicas":3},
+                "listeners":[{"name":"login","port":9093,"tls":true,"authentication":{"type":"scram-sha-512"}}]
                 """
             )
             .Value;
 
     private static readonly KafkaUser User = (KafkaUser)
         World
-            .Desired(
-                """
-                {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaUser","metadata":{"name":"reader","namespace":"streaming"},
-                 "spec":{"clusterRef":{"name":"old"},"authentication":{"type":"scram-sha-512"}}}
-                """
+            .Manifest(
+                "KafkaUser",
+                "reader",
+                """ "clusterRef":{"name":"old"},"authentication":{"type":"scram-sha-512"} """
             )
             .Value;
 

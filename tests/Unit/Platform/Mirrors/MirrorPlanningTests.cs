@@ -17,11 +17,10 @@ public sealed class MirrorPlanningTests
     private static readonly MirrorConnection Connection = new() { Revision = "1a", Target = "orders" };
 
     internal static DesiredResource Mirror { get; } =
-        World.Desired(
-            """
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaMirror","metadata":{"name":"legacy","namespace":"streaming"},
-             "spec":{"connectRef":{"name":"shop"},"sourceRef":{"name":"old"},"topics":{"include":["orders.*"]}}}
-            """
+        World.Manifest(
+            "KafkaMirror",
+            "legacy",
+            """ "connectRef":{"name":"shop"},"sourceRef":{"name":"old"},"topics":{"include":["orders.*"]} """
         );
 
     private static KafkaMirror Value => (KafkaMirror)Mirror.Value;

@@ -103,10 +103,5 @@ public sealed class AutoscalingTests
         });
 
     private static DesiredResource Cluster(string controllers) =>
-        World.Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-             "spec":{"version":"4.2.1",{{controllers}}"brokers":{"jvm":{"heap":"1Gi"} } } }
-            """
-        );
+        World.ClusterOf($$""" "version":"4.2.1",{{controllers}}"brokers":{"jvm":{"heap":"1Gi"} } """);
 }

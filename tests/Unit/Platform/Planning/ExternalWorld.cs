@@ -37,7 +37,7 @@ internal sealed class ExternalWorld
         Topics is null ? World.Observed : World.Observed.WithView(Key, Topics).WithView(Key, Users);
 
     public static DesiredResource Cluster(string spec) =>
-        Manifest(
+        World.Manifest(
             "ExternalKafkaCluster",
             "legacy",
             $$"""  "connection":{"bootstrapServers":"127.0.0.1:9092"} {{spec}} """
@@ -106,13 +106,5 @@ internal sealed class ExternalWorld
         [.. Change().Effects.Where(effect => effect is not Effect.ApplyObject).Select(effect => effect.Describe())];
 
     private static DesiredResource Dependent(string kind, string name, string spec) =>
-        Manifest(kind, name, $$""" "clusterRef":{"kind":"ExternalKafkaCluster","name":"legacy"}, {{spec}} """);
-
-    private static DesiredResource Manifest(string kind, string name, string spec) =>
-        World.Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"{{kind}}",
-             "metadata":{"name":"{{name}}","namespace":"streaming"},"spec":{ {{spec}} } }
-            """
-        );
+        World.Manifest(kind, name, $$""" "clusterRef":{"kind":"ExternalKafkaCluster","name":"legacy"}, {{spec}} """);
 }

@@ -325,29 +325,21 @@ public sealed class HandoverPlanningTests
     private static void Newer(JsonObject json) => json["metadata"]!["creationTimestamp"] = "2027-01-01T00:00:00Z";
 
     private static DesiredResource Cluster(string @namespace, string address, string spec = "") =>
-        Manifest(
+        World.Manifest(
             "ExternalKafkaCluster",
-            @namespace,
             "legacy",
-            $$""" "connection":{"bootstrapServers":"{{address}}"},"allowDeletion":true {{spec}} """
+            $$""" "connection":{"bootstrapServers":"{{address}}"},"allowDeletion":true {{spec}} """,
+            @namespace
         );
 
     private static DesiredResource Topic(string @namespace, string name = "orders") =>
         Dependent("KafkaTopic", @namespace, name, """ "topicName":"orders","partitions":1 """);
 
     private static DesiredResource Dependent(string kind, string @namespace, string name, string spec) =>
-        Manifest(
+        World.Manifest(
             kind,
-            @namespace,
             name,
-            $$""" "clusterRef":{"kind":"ExternalKafkaCluster","name":"legacy"},{{spec}} """
-        );
-
-    private static DesiredResource Manifest(string kind, string @namespace, string name, string spec) =>
-        World.Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"{{kind}}",
-             "metadata":{"name":"{{name}}","namespace":"{{@namespace}}"},"spec":{ {{spec}} } }
-            """
+            $$""" "clusterRef":{"kind":"ExternalKafkaCluster","name":"legacy"},{{spec}} """,
+            @namespace
         );
 }

@@ -253,11 +253,10 @@ public sealed class HoldTests
     /// <summary>Returns the KafkaRestore <c>undo</c>.</summary>
     /// <param name="spec">Additional spec fields, as a JSON fragment.</param>
     internal static DesiredResource Restore(string spec, string cluster = "orders") =>
-        World.Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaRestore","metadata":{"name":"undo","namespace":"streaming"},
-             "spec":{"clusterRef":{"name":"{{cluster}}"},"backupRef":{"name":"orders"}, {{spec}} } }
-            """
+        World.Manifest(
+            "KafkaRestore",
+            "undo",
+            $$""" "clusterRef":{"name":"{{cluster}}"},"backupRef":{"name":"orders"}, {{spec}} """
         );
 
     private static DesiredResource Sink(string topic) => World.Connector($$"""{"topics":"{{topic}}"}""");

@@ -5,8 +5,10 @@ namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 
 public sealed class PruneTests
 {
-    private static readonly DesiredResource Payments = World.Desired(
-        """{"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"payments","namespace":"streaming"},"spec":{"version":"4.2.1","brokers":{"replicas":1}}}"""
+    private static readonly DesiredResource Payments = World.Manifest(
+        "KafkaCluster",
+        "payments",
+        """ "version":"4.2.1","brokers":{"replicas":1} """
     );
 
     private static World Platform =>
@@ -78,18 +80,12 @@ public sealed class PruneTests
     [Fact]
     public void Plan_blocks_the_deletion_of_a_resource_that_Git_contains_under_another_name()
     {
-        var topic = World.Desired(
-            """
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaTopic","metadata":{"name":"orders","namespace":"streaming"},
-             "spec":{"clusterRef":{"name":"orders"},"topicName":"orders.v1","partitions":6,"replicationFactor":3} }
-            """
+        var topic = World.Manifest(
+            "KafkaTopic",
+            "orders",
+            """ "clusterRef":{"name":"orders"},"topicName":"orders.v1","partitions":6,"replicationFactor":3 """
         );
-        var user = World.Desired(
-            """
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaUser","metadata":{"name":"shop","namespace":"streaming"},
-             "spec":{"clusterRef":{"name":"orders"},"userName":"checkout"} }
-            """
-        );
+        var user = World.Manifest("KafkaUser", "shop", """ "clusterRef":{"name":"orders"},"userName":"checkout" """);
 
         var changes = Platform.HasInGit(topic, user).Has(World.Topic()).Has(World.User()).Plan().Changes;
 

@@ -322,12 +322,10 @@ public sealed class RiskTests
     [Fact]
     public void Renamed_topic_is_compared_with_the_resource_that_it_takes_over_from()
     {
-        var renamed = World.Desired(
-            """
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaTopic",
-             "metadata":{"name":"new","namespace":"streaming"},
-             "spec":{"clusterRef":{"name":"orders"},"topicName":"orders.v1","config":{"retention.ms":60000} } }
-            """
+        var renamed = World.Manifest(
+            "KafkaTopic",
+            "new",
+            """ "clusterRef":{"name":"orders"},"topicName":"orders.v1","config":{"retention.ms":60000} """
         );
         var plan = new World().Has(World.Cluster()).Has(World.Topic()).HasInGit(renamed).Plan();
 
@@ -409,13 +407,7 @@ public sealed class RiskTests
             $$""" "connectRef":{"name":"shop"},"sourceRef":{"name":"legacy"},"topics":{"include":["{{topics}}"]} """
         );
 
-    private static DesiredResource Manifest(string kind, string spec) =>
-        World.Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"{{kind}}",
-             "metadata":{"name":"nightly","namespace":"streaming"},"spec":{ {{spec}} } }
-            """
-        );
+    private static DesiredResource Manifest(string kind, string spec) => World.Manifest(kind, "nightly", spec);
 
     private static DesiredResource Acls(string acls) => World.User($"\"acls\":[{acls}]");
 

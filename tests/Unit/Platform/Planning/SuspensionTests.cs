@@ -7,11 +7,11 @@ namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 
 public sealed class SuspensionTests
 {
-    private static readonly DesiredResource Source = World.Desired(
-        """
-        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"GitSource",
-         "metadata":{"name":"platform","namespace":"gitopskafka"},"spec":{"url":"https://git.example.com/platform.git"}}
-        """
+    private static readonly DesiredResource Source = World.Manifest(
+        "GitSource",
+        "platform",
+        """ "url":"https://git.example.com/platform.git" """,
+        "gitopskafka"
     );
 
     private static World Platform =>

@@ -161,12 +161,14 @@ public sealed class TenantPlanningTests
             $$"""{"namespaces":["shop"],"topicPrefixes":["{{prefix}}"],"userPrefixes":["shop-"]}""";
 
         static DesiredResource Reader(string topic) =>
-            World.Desired(
+            World.Manifest(
+                "KafkaUser",
+                "shop-web",
                 $$"""
-                {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaUser","metadata":{"name":"shop-web","namespace":"shop"},
-                 "spec":{"clusterRef":{"name":"orders","namespace":"streaming"},
-                         "acls":[{"resource":{"type":"topic","name":"{{topic}}"},"operations":["Read"]}]} }
-                """
+                "clusterRef":{"name":"orders","namespace":"streaming"},
+                "acls":[{"resource":{"type":"topic","name":"{{topic}}"},"operations":["Read"]}]
+                """,
+                "shop"
             );
     }
 
@@ -233,13 +235,7 @@ public sealed class TenantPlanningTests
     private static Change ChangeOf(World world, DesiredResource resource) =>
         Assert.Single(world.Plan().Changes, change => change.Key == resource.Key);
 
-    private static DesiredResource Cluster(string tenant) =>
-        World.Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-             "spec":{"version":"4.2.1","controllers":{"replicas":3},"brokers":{"replicas":3},"tenants":[{{tenant}}]} }
-            """
-        );
+    private static DesiredResource Cluster(string tenant) => World.Cluster(spec: $$""" "tenants":[{{tenant}}] """);
 
     private static DesiredResource Topic(
         string topicName,

@@ -17,15 +17,27 @@ internal sealed partial class World
 
     public static ResourceKey OrdersCluster { get; } = ResourceKey.Of("KafkaCluster", "streaming", "orders");
 
-    public static DesiredResource Cluster(int brokers = 3, string version = "4.2.1", string? config = null) =>
-        Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-             "spec":{"version":"{{version}}","controllers":{"replicas":3},"brokers":{"replicas":{{brokers}} } {{(
-                config is null ? "" : $",\"config\":{config}"
-            )}} } }
-            """
-        );
+    /// <summary>Returns the cluster <c>orders</c> with dedicated controllers.</summary>
+    /// <param name="spec">Additional spec fields, as a JSON fragment.</param>
+    public static DesiredResource Cluster(
+        int brokers = 3,
+        string version = "4.2.1",
+        string? config = null,
+        int controllers = 3,
+        string? spec = null
+    )
+    {
+        var fields = $$"""
+            "version":"{{version}}","controllers":{"replicas":{{controllers}} },"brokers":{"replicas":{{brokers}} }
+            """;
+        if (config is not null)
+            fields += $",\"config\":{config}";
+        return ClusterOf(spec is null ? fields : $"{fields},{spec}");
+    }
+
+    /// <summary>Returns the cluster <c>orders</c> with the given spec.</summary>
+    /// <param name="spec">The fields of the spec, as a JSON fragment.</param>
+    public static DesiredResource ClusterOf(string spec) => Manifest("KafkaCluster", "orders", spec);
 
     /// <summary>Returns the value of <c>status.scaling</c> for numbers of brokers whose IDs start at 0.</summary>
     public static JsonNode Scaling(int kept, int all) =>
@@ -35,11 +47,10 @@ internal sealed partial class World
 
     /// <summary>Returns the cluster <c>orders</c> in ZooKeeper mode.</summary>
     public static DesiredResource InZooKeeper(int servers = 3, string? config = null, string? serverConfig = null) =>
-        Desired(
+        ClusterOf(
             $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-             "spec":{"version":"3.9.2","zookeeper":{"replicas":{{servers}},"config":{{serverConfig
-                ?? "{}"}} },"brokers":{"replicas":3},"config":{{config ?? "{}"}} } }
+            "version":"3.9.2","zookeeper":{"replicas":{{servers}},"config":{{serverConfig ?? "{}"}} },
+            "brokers":{"replicas":3},"config":{{config ?? "{}"}}
             """
         );
 

@@ -17,11 +17,7 @@ internal sealed partial class World
     /// </summary>
     /// <param name="spec">Additional spec fields, as a JSON fragment.</param>
     public static DesiredResource Connect(string spec = """ "config":{} """) =>
-        Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaConnect","metadata":{"name":"shop","namespace":"streaming"},"spec":{"clusterRef":{"name":"orders"},"replicas":2, {{spec}} } }
-            """
-        );
+        Manifest("KafkaConnect", "shop", $$""" "clusterRef":{"name":"orders"},"replicas":2, {{spec}} """);
 
     /// <summary>Returns the KafkaConnector <c>letters</c>, which runs on the KafkaConnect <c>shop</c>.</summary>
     /// <param name="config">The connector's configuration, as a JSON object.</param>
@@ -30,11 +26,10 @@ internal sealed partial class World
         string config = """{"file":"/tmp/letters","topic":"letters"}""",
         string spec = """ "state":"running" """
     ) =>
-        Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaConnector","metadata":{"name":"letters","namespace":"streaming"},
-             "spec":{"connectRef":{"name":"shop"},"class":"FileStreamSource","config":{{config}}, {{spec}} } }
-            """
+        Manifest(
+            "KafkaConnector",
+            "letters",
+            $$""" "connectRef":{"name":"shop"},"class":"FileStreamSource","config":{{config}}, {{spec}} """
         );
 
     /// <summary>Adds the objects that are rendered from a live KafkaConnect.</summary>

@@ -17,30 +17,21 @@ internal sealed partial class World
     /// <summary>Returns the SchemaRegistry <c>shop</c>, which uses the cluster <c>orders</c>.</summary>
     /// <param name="spec">Additional spec fields, as a JSON fragment.</param>
     public static DesiredResource Registry(string spec = """ "replicas":2 """) =>
-        Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"SchemaRegistry","metadata":{"name":"shop","namespace":"streaming"},"spec":{"clusterRef":{"name":"orders"}, {{spec}} } }
-            """
-        );
+        Manifest("SchemaRegistry", "shop", $$""" "clusterRef":{"name":"orders"}, {{spec}} """);
 
     /// <summary>Returns the Schema for the subject <c>orders-value</c> in the registry <c>shop</c>.</summary>
     /// <param name="spec">Additional spec fields, as a JSON fragment.</param>
     public static DesiredResource Subject(string spec = """ "type":"AVRO" """, string type = "string") =>
-        Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"Schema","metadata":{"name":"orders-value","namespace":"streaming"},
-             "spec":{"schemaRegistryRef":{"name":"shop"},"schema":"{\"type\":\"{{type}}\"}", {{spec}} } }
-            """
+        Manifest(
+            "Schema",
+            "orders-value",
+            $$""" "schemaRegistryRef":{"name":"shop"},"schema":"{\"type\":\"{{type}}\"}", {{spec}} """
         );
 
     /// <summary>Returns the RestProxy <c>partners</c>, which uses the cluster <c>orders</c>.</summary>
     /// <param name="spec">Additional spec fields, as a JSON fragment.</param>
     public static DesiredResource Proxy(string spec = """ "replicas":2 """) =>
-        Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"RestProxy","metadata":{"name":"partners","namespace":"streaming"},"spec":{"clusterRef":{"name":"orders"}, {{spec}} } }
-            """
-        );
+        Manifest("RestProxy", "partners", $$""" "clusterRef":{"name":"orders"}, {{spec}} """);
 
     /// <summary>
     /// Adds the objects that are rendered from a registry or proxy. The resource and its cluster must be live.

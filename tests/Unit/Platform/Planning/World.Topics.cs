@@ -19,23 +19,18 @@ internal sealed partial class World
         bool isProtected = false,
         int replicas = 3
     ) =>
-        Desired(
+        Manifest(
+            "KafkaTopic",
+            name,
             $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaTopic","metadata":{"name":"{{name}}","namespace":"streaming"},
-             "spec":{"clusterRef":{"name":"orders"},"partitions":{{partitions}},"replicationFactor":{{replicas}},"config":{{config}},"deletionProtection":{{(
-                isProtected ? "true" : "false"
-            )}} } }
+            "clusterRef":{"name":"orders"},"partitions":{{partitions}},"replicationFactor":{{replicas}},
+            "config":{{config}},"deletionProtection":{{(isProtected ? "true" : "false")}}
             """
         );
 
     /// <summary>Returns a topic that leaves its partition count and replication factor to the cluster.</summary>
     public static DesiredResource TopicWithDefaults() =>
-        Desired(
-            """
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaTopic",
-             "metadata":{"name":"orders.v1","namespace":"streaming"},"spec":{"clusterRef":{"name":"orders"}}}
-            """
-        );
+        Manifest("KafkaTopic", "orders.v1", """ "clusterRef":{"name":"orders"} """);
 
     public World HasTopic(string name, int partitions, params (string Key, string Value)[] config)
     {

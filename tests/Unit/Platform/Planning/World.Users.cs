@@ -9,15 +9,16 @@ internal sealed partial class World
 {
     private readonly Dictionary<ResourceKey, ImmutableSortedDictionary<string, UserView>> _users = [];
 
-    /// <summary>Returns the KafkaUser <c>checkout</c> of the cluster <c>orders</c>.</summary>
+    /// <summary>Returns a KafkaUser of the cluster <c>orders</c>.</summary>
     /// <param name="spec">Additional spec fields, as a JSON fragment.</param>
     public static DesiredResource User(
         string spec = """ "authentication":{"type":"scram-sha-512"} """,
-        string annotations = "{}"
+        string annotations = "{}",
+        string name = "checkout"
     ) =>
         Desired(
             $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaUser","metadata":{"name":"checkout","namespace":"streaming","annotations":{{annotations}} },
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaUser","metadata":{"name":"{{name}}","namespace":"streaming","annotations":{{annotations}} },
              "spec":{"clusterRef":{"name":"orders"}, {{spec}} } }
             """
         );

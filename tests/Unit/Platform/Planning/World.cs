@@ -31,6 +31,16 @@ internal sealed partial class World
             7
         );
 
+    /// <summary>Builds a resource of any kind.</summary>
+    /// <param name="spec">The fields of the spec, as a JSON fragment.</param>
+    public static DesiredResource Manifest(string kind, string name, string spec, string @namespace = "streaming") =>
+        Desired(
+            $$"""
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"{{kind}}",
+             "metadata":{"name":"{{name}}","namespace":"{{@namespace}}"},"spec":{ {{spec}} } }
+            """
+        );
+
     /// <summary>Reads a manifest. A cluster gets the open choice for each required field that it omits.</summary>
     public static DesiredResource Desired(string json)
     {

@@ -58,11 +58,8 @@ public sealed class FormedQuorumTests
 
     private static World WithLiveCluster(string storage, string voters, int quorumVersion = 1)
     {
-        var cluster = World.Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-             "spec":{"version":"4.2.1","controllers":{"replicas":3,"storage":{{storage}} },"brokers":{"replicas":3} } }
-            """
+        var cluster = World.ClusterOf(
+            $$""" "version":"4.2.1","controllers":{"replicas":3,"storage":{{storage}} },"brokers":{"replicas":3} """
         );
         return new World()
             .HasNodesOf(cluster)

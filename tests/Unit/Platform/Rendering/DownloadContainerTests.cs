@@ -76,11 +76,10 @@ public sealed class DownloadContainerTests
 
     private static (V1PodSpec Pod, JsonElement Files) Render(string brokers = "\"jvm\":{}", string metrics = "")
     {
-        var cluster = World.Desired(
+        var cluster = World.ClusterOf(
             $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-             "spec":{"version":"4.2.1","controllers":{"replicas":3},"brokers":{"replicas":3,{{brokers}} },
-                     "metrics":{"jmxExporter":true {{metrics}} } } }
+            "version":"4.2.1","controllers":{"replicas":3},"brokers":{"replicas":3,{{brokers}} },
+            "metrics":{"jmxExporter":true {{metrics}} }
             """
         );
         var objects = new World()

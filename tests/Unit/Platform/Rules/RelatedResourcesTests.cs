@@ -65,10 +65,9 @@ public sealed class RelatedResourcesTests
     [Fact]
     public void Size_of_new_volumes_is_read_from_the_StatefulSet()
     {
-        var cluster = World.Desired(
+        var cluster = World.ClusterOf(
             """
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-             "spec":{"version":"4.2.1","brokers":{"replicas":1,"storage":{"volumes":[{"id":0,"size":"10Gi"},{"id":7,"size":"20Gi"}]}}}}
+            "version":"4.2.1","brokers":{"replicas":1,"storage":{"volumes":[{"id":0,"size":"10Gi"},{"id":7,"size":"20Gi"}]}}
             """
         );
         var live = new LiveRelatedResources(new World().Has(cluster).HasNodesOf(cluster).Observed);

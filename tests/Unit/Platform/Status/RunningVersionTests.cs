@@ -71,12 +71,7 @@ public sealed class RunningVersionTests
 
     private static KafkaClusterStatus StatusOf(string version, string image, ObservedRelease[] reported)
     {
-        var cluster = World.Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-             "spec":{"version":"{{version}}","image":"{{image}}","controllers":{"replicas":3},"brokers":{"replicas":3} } }
-            """
-        );
+        var cluster = World.Cluster(version: version, spec: $$""" "image":"{{image}}" """);
         var observed = new World().Has(cluster).HasNodesOf(cluster).Observed;
         var facts = new ObservedMetadata(null, null, null) { Releases = [.. reported] };
         return ClusterStatus.Of(

@@ -16,11 +16,10 @@ public sealed class ProgressDeadlineTests
 {
     private static readonly PodProblem Crash = new("PodFailing", "pod orders-0 keeps failing", "see kubectl logs");
 
-    private static readonly DesiredResource Restore = World.Desired(
-        """
-        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaRestore","metadata":{"name":"r","namespace":"streaming"},
-         "spec":{"clusterRef":{"name":"orders"},"backupRef":{"name":"nightly"}}}
-        """
+    private static readonly DesiredResource Restore = World.Manifest(
+        "KafkaRestore",
+        "r",
+        """ "clusterRef":{"name":"orders"},"backupRef":{"name":"nightly"} """
     );
 
     private readonly FakeTimeProvider _time = new();

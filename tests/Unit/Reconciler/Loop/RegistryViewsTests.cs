@@ -45,11 +45,10 @@ public sealed class RegistryViewsTests
             .Range(1, 30)
             .Select(number =>
                 World
-                    .Desired(
-                        $$"""
-                        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"Schema","metadata":{"name":"orders-{{number}}","namespace":"streaming"},
-                         "spec":{"schemaRegistryRef":{"name":"shop"},"schema":"\"string\"","compatibility":"FULL"} }
-                        """
+                    .Manifest(
+                        "Schema",
+                        $"orders-{number}",
+                        """ "schemaRegistryRef":{"name":"shop"},"schema":"\"string\"","compatibility":"FULL" """
                     )
                     .Manifest
             )

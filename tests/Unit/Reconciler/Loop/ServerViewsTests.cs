@@ -191,8 +191,10 @@ public sealed class ServerViewsTests
         Snapshot(
             World.Cluster().Manifest,
             World
-                .Desired(
-                    """{"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"other","namespace":"streaming"},"spec":{"version":"4.2.1","controllers":{"replicas":3},"brokers":{"replicas":3} } }"""
+                .Manifest(
+                    "KafkaCluster",
+                    "other",
+                    """ "version":"4.2.1","controllers":{"replicas":3},"brokers":{"replicas":3} """
                 )
                 .Manifest
         );
@@ -216,17 +218,15 @@ public sealed class ServerViewsTests
 
     private static KubeObject Topic(string name, string cluster) =>
         World
-            .Desired(
-                $$"""{"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaTopic","metadata":{"name":"{{name}}","namespace":"streaming"},"spec":{"clusterRef":{"name":"{{cluster}}"},"partitions":3,"replicationFactor":3} }"""
+            .Manifest(
+                "KafkaTopic",
+                name,
+                $$""" "clusterRef":{"name":"{{cluster}}"},"partitions":3,"replicationFactor":3 """
             )
             .Manifest;
 
     private static KubeObject User(string name, string cluster) =>
-        World
-            .Desired(
-                $$"""{"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaUser","metadata":{"name":"{{name}}","namespace":"streaming"},"spec":{"clusterRef":{"name":"{{cluster}}"} } }"""
-            )
-            .Manifest;
+        World.Manifest("KafkaUser", name, $$""" "clusterRef":{"name":"{{cluster}}"} """).Manifest;
 
     private static ImmutableDictionary<ObjectKey, KubeObject> Snapshot(params KubeObject[] objects) =>
         objects.ToImmutableDictionary(resource => resource.Key);

@@ -116,11 +116,7 @@ public sealed class EvictionHoldTests
     /// <param name="nodes">The fields of the spec that define the nodes, as a JSON fragment.</param>
     private static void AssertBudgetUpdate(string? expected, string nodes, int voters, int caughtUp)
     {
-        var cluster = World.Desired(
-            $$"""
-            {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster", "metadata": {"name": "orders", "namespace": "streaming"}, "spec": {"version": "4.2.1", {{nodes}} } }
-            """
-        );
+        var cluster = World.ClusterOf($$""" "version": "4.2.1", {{nodes}} """);
         var quorum = new QuorumView(
             1000,
             [

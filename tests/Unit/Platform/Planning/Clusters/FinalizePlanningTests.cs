@@ -17,11 +17,9 @@ public sealed class FinalizePlanningTests
     private static readonly DesiredResource New = World.Cluster(version: "4.3.1");
     private static readonly DesiredResource Old = World.Cluster();
 
-    private static readonly DesiredResource Manual = World.Desired(
-        """
-        {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-         "spec":{"version":"4.3.1","controllers":{"replicas":3},"brokers":{"replicas":3},"upgrade":{"finalize":"Manual"} } }
-        """
+    private static readonly DesiredResource Manual = World.Cluster(
+        version: "4.3.1",
+        spec: """ "upgrade":{"finalize":"Manual"} """
     );
 
     [Fact]

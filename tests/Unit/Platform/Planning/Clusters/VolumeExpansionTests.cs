@@ -291,15 +291,14 @@ public sealed class VolumeExpansionTests
         string? label = null,
         int? metadataVolume = null
     ) =>
-        World.Desired(
+        World.ClusterOf(
             $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-             "spec":{"version":"4.2.1","controllers":{"replicas":1,"storage":{"volumes":[{"id":0,"size":"{{controllerSize}}"}] } },
-              "brokers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"{{size}}"{{(
-                storageClass is null ? "" : $",\"class\":\"{storageClass}\""
+            "version":"4.2.1","controllers":{"replicas":1,"storage":{"volumes":[{"id":0,"size":"{{controllerSize}}"}] } },
+            "brokers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"{{size}}"{{(
+            storageClass is null ? "" : $",\"class\":\"{storageClass}\""
             )}}{{(label is null ? "" : $",\"selector\":{{\"matchLabels\":{{\"disk\":\"{label}\"}}}}")}} }{{(
-                secondSize is null ? "" : $",{{\"id\":1,\"size\":\"{secondSize}\"}}"
-            )}}]{{(metadataVolume is null ? "" : $",\"metadataVolume\":{metadataVolume}")}} } } } }
+            secondSize is null ? "" : $",{{\"id\":1,\"size\":\"{secondSize}\"}}"
+            )}}]{{(metadataVolume is null ? "" : $",\"metadataVolume\":{metadataVolume}")}} } }
             """
         );
 }

@@ -55,10 +55,9 @@ public sealed class ConnectPlanningTests
     [Fact]
     public void Plan_blocks_workers_that_no_listener_accepts()
     {
-        var cluster = World.Desired(
+        var cluster = World.ClusterOf(
             """
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-             "spec":{"version":"4.2.1","brokers":{"replicas":3},"listeners":[{"name":"login","port":9093,"authentication":{"type":"scram-sha-512"} }]} }
+            "version":"4.2.1","brokers":{"replicas":3},"listeners":[{"name":"login","port":9093,"authentication":{"type":"scram-sha-512"} }]
             """
         );
 

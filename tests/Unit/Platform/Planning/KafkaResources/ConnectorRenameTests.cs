@@ -76,11 +76,5 @@ public sealed class ConnectorRenameTests
     private static Change ChangeOf(Plan plan, string name) => plan.Changes.Single(change => change.Key.Name == name);
 
     private static DesiredResource Connector(string name, string spec, string connect = "shop") =>
-        World.Desired(
-            $$"""
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaConnector",
-             "metadata":{"name":"{{name}}","namespace":"streaming"},
-             "spec":{"connectRef":{"name":"{{connect}}"}, {{spec}} } }
-            """
-        );
+        World.Manifest("KafkaConnector", name, $$""" "connectRef":{"name":"{{connect}}"}, {{spec}} """);
 }

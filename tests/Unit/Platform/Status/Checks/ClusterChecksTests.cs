@@ -383,12 +383,7 @@ public sealed class ClusterChecksTests
     }
 
     private static DesiredResource TlsCluster() =>
-        World.Desired(
-            """
-            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-             "spec":{"version":"4.2.1","controllers":{"replicas":3},"brokers":{"replicas":3},"listeners":[{"name":"tls","port":9093,"tls":true}] } }
-            """
-        );
+        World.Cluster(spec: """ "listeners":[{"name":"tls","port":9093,"tls":true}] """);
 
     private static string[] Check(KafkaHealthView? view) => Check(view, World.Cluster());
 
