@@ -29,7 +29,7 @@ public sealed class MirrorGapTrackerTests : IAsyncLifetime, IKafkaAdminProvider
     private readonly ModelMirror _model = new();
     private readonly FailingApi _api;
     private readonly ReceivedApprovals _approvals;
-    private KafkaMirror _mirror = (KafkaMirror)MirrorPlanningTests.Mirror.Value;
+    private KafkaMirror _mirror = (KafkaMirror)World.Mirror().Value;
     private MirrorGapTracker _tracker;
 
     public MirrorGapTrackerTests()
@@ -119,7 +119,7 @@ public sealed class MirrorGapTrackerTests : IAsyncLifetime, IKafkaAdminProvider
     [Fact]
     public async Task Failed_check_does_not_leave_the_mirror_caught_up()
     {
-        var live = await _api.ApplyAsync(MirrorPlanningTests.Mirror.Manifest, Kubectl, default);
+        var live = await _api.ApplyAsync(World.Mirror().Manifest, Kubectl, default);
         var caughtUp = JsonNode.Parse(
             """{"lag": 0, "conditions": [{"type": "CaughtUp", "status": "True", "reason": "AllRecordsCopied", "message": "all"}]}"""
         );

@@ -21,7 +21,7 @@ public sealed class InheritedRetentionTests
         var topic = new TopicRetention(Week, IsOwn: false) { Bytes = 2_000_000, HasOwnBytes = decidesItsSize };
 
         var loss = MirrorRetention.FindInheritedLoss(
-            (KafkaMirror)MirrorPlanningTests.Mirror.Value,
+            (KafkaMirror)World.Mirror().Value,
             new MirrorConnection { Target = "orders" },
             (KafkaCluster)World.Cluster(config: config).Value,
             new RetentionView(new Dictionary<string, TopicRetention> { ["orders.v1"] = topic }),
@@ -41,7 +41,7 @@ public sealed class InheritedRetentionTests
         var topic = new TopicRetention(Week, IsOwn: true);
 
         var loss = MirrorRetention.FindInheritedLoss(
-            (KafkaMirror)MirrorPlanningTests.Mirror.Value,
+            (KafkaMirror)World.Mirror().Value,
             new MirrorConnection { Target = "orders" },
             (KafkaCluster)World.Cluster().Value,
             new RetentionView(new Dictionary<string, TopicRetention> { ["orders.v1"] = topic }),
@@ -59,7 +59,7 @@ public sealed class InheritedRetentionTests
     [InlineData("orders.v1", """{"log.retention.bytes": 1000000}""", false)]
     public void Pattern_must_not_give_a_later_topic_a_limit_of_the_target(string topics, string config, bool waits)
     {
-        var mirror = (KafkaMirror)MirrorPlanningTests.Mirror.Value;
+        var mirror = (KafkaMirror)World.Mirror().Value;
         var inSource = new TopicRetention(Week, IsOwn: false);
         var declared = new TopicRetention(Week, IsOwn: true) { HasOwnBytes = true };
 
@@ -91,7 +91,7 @@ public sealed class InheritedRetentionTests
         bool isShortLived
     )
     {
-        var mirror = (KafkaMirror)MirrorPlanningTests.Mirror.Value;
+        var mirror = (KafkaMirror)World.Mirror().Value;
         var settings = new Dictionary<string, ConfigValue> { ["use.defaults.from"] = new(defaultsFrom) };
 
         var found = ShortLivedCopies.Find(
@@ -118,7 +118,7 @@ public sealed class InheritedRetentionTests
     public void Compacted_copy_is_short_lived_unless_the_source_compacts_too(bool inSource, bool isShortLived)
     {
         var found = ShortLivedCopies.Find(
-            (KafkaMirror)MirrorPlanningTests.Mirror.Value,
+            (KafkaMirror)World.Mirror().Value,
             (KafkaCluster)World.Cluster().Value,
             ViewOf(inSource),
             ViewOf(compacts: true),

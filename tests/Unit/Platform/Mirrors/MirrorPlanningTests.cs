@@ -14,14 +14,8 @@ public sealed class MirrorPlanningTests
 {
     private const string Source = "legacy.mirror-source";
 
+    private static readonly DesiredResource Mirror = World.Mirror();
     private static readonly MirrorConnection Connection = new() { Revision = "1a", Target = "orders" };
-
-    internal static DesiredResource Mirror { get; } =
-        World.Manifest(
-            "KafkaMirror",
-            "legacy",
-            """ "connectRef":{"name":"shop"},"sourceRef":{"name":"old"},"topics":{"include":["orders.*"]} """
-        );
 
     private static KafkaMirror Value => (KafkaMirror)Mirror.Value;
 

@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Tests.Support.Rules;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Mirrors;
 
@@ -67,7 +68,7 @@ public sealed class MirrorProgressTests
     [Fact]
     public void Mirror_that_only_writes_checkpoints_does_not_report_synced_offsets()
     {
-        var json = MirrorPlanningTests.Mirror.Manifest.ToNode();
+        var json = World.Mirror().Manifest.ToNode();
         json["spec"]!["config"] = new JsonObject { ["sync.group.offsets.enabled"] = false };
         var live = KubeObject.Of(MirrorKind.Instance.Type, json);
         var progress = new Observed<MirrorProgress>.Known(Progress(999, Cluster(0, 1000), Cluster(0, 1000)));
@@ -125,11 +126,7 @@ public sealed class MirrorProgressTests
     {
         var status = Report(new(), Progress(999, Cluster(0, 1000), Cluster(0, 1000)), Now);
 
-        status = status.WithProgress(
-            MirrorPlanningTests.Mirror.Manifest,
-            new Observed<MirrorProgress>.Unknown("down"),
-            Now
-        );
+        status = status.WithProgress(World.Mirror().Manifest, new Observed<MirrorProgress>.Unknown("down"), Now);
 
         Assert.Null(status.Lag);
         Assert.All(status.Conditions, condition => Assert.Equal("Unknown", condition.Status));
@@ -164,7 +161,7 @@ public sealed class MirrorProgressTests
     {
         var progress = new Observed<MirrorProgress>.Known(Progress(9, Cluster(0, 10), Cluster(0, 10)));
 
-        var status = new KafkaMirrorStatus().WithProgress(MirrorPlanningTests.Mirror.Manifest, progress, Now, "doubt");
+        var status = new KafkaMirrorStatus().WithProgress(World.Mirror().Manifest, progress, Now, "doubt");
 
         Assert.Equal("RecordsUnverified", Reason(status, MirrorChecks.CaughtUp));
     }
@@ -174,7 +171,7 @@ public sealed class MirrorProgressTests
     [InlineData("WaitingForSecret", "WaitingForSecret")]
     public void Outage_of_Connect_replaces_the_state_but_not_a_pending_change(string before, string after)
     {
-        var live = MirrorPlanningTests.Mirror.Manifest;
+        var live = World.Mirror().Manifest;
         Health health =
             before == "MirrorReady" ? new Health.Ready(before, "ok") : new Health.Progressing(before, "wait");
         var status = new KafkaMirrorStatus { State = "RUNNING" }.WithHealth(live, health, Now);
@@ -185,7 +182,7 @@ public sealed class MirrorProgressTests
     }
 
     private static KafkaMirrorStatus Report(KafkaMirrorStatus status, MirrorProgress progress, DateTimeOffset now) =>
-        status.WithProgress(MirrorPlanningTests.Mirror.Manifest, new Observed<MirrorProgress>.Known(progress), now);
+        status.WithProgress(World.Mirror().Manifest, new Observed<MirrorProgress>.Known(progress), now);
 
     private static string Reason(KafkaMirrorStatus status, string type) =>
         status.Conditions.Single(condition => condition.Type == type).Reason;

@@ -32,6 +32,14 @@ internal sealed partial class World
             $$""" "connectRef":{"name":"shop"},"class":"FileStreamSource","config":{{config}}, {{spec}} """
         );
 
+    /// <summary>Returns the KafkaMirror <c>legacy</c>, which runs on the KafkaConnect <c>shop</c>.</summary>
+    public static DesiredResource Mirror() =>
+        Manifest(
+            "KafkaMirror",
+            "legacy",
+            """ "connectRef":{"name":"shop"},"sourceRef":{"name":"old"},"topics":{"include":["orders.*"]} """
+        );
+
     /// <summary>Adds the objects that are rendered from a live KafkaConnect.</summary>
     public World HasWorkersOf(DesiredResource connect)
     {

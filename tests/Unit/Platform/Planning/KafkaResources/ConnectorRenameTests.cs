@@ -1,5 +1,4 @@
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Tests.Unit.Platform.Mirrors;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning.KafkaResources;
 
@@ -62,7 +61,7 @@ public sealed class ConnectorRenameTests
     [Fact]
     public void Renamed_mirror_names_its_connectors_and_starts_over()
     {
-        var old = MirrorPlanningTests.Mirror;
+        var old = World.Mirror();
         var renamed = World.Desired(
             old.Manifest.Json.GetRawText().Replace("\"legacy\"", "\"modern\"", StringComparison.Ordinal)
         );
