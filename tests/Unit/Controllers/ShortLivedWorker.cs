@@ -18,15 +18,21 @@ internal static class ShortLivedWorker
     /// <summary>Returns the change that the reconciler would request, or null if the cluster is in sync.</summary>
     public static async Task<Change?> PlanAsync(SimulatedPlatform platform, DesiredResource desired)
     {
-        await using var provider = TestWorkerServices
-            .Create(platform.Api, platform.Kafka, platform.Clock)
-            .BuildServiceProvider();
+        await using var provider = platform.WorkerServices().BuildServiceProvider();
         return Planner.PlanOne(
             desired,
             World.Commit,
             await provider.GetRequiredService<ClusterReader>().ObserveClusterAsync(desired.Manifest.Key, default)
         );
     }
+
+    /// <summary>Applies one change with the platform's own clients.</summary>
+    public static Task<Outcome> ApplyAsync(
+        SimulatedPlatform platform,
+        DesiredResource desired,
+        Change? change = null,
+        IEventPublisher? publisher = null
+    ) => ApplyAsync(platform, platform.Api, platform.Kafka, desired, change, publisher);
 
     /// <summary>Applies one change and lets the loops run for another 10 seconds.</summary>
     /// <param name="change">The planned change, or null to apply the whole desired resource.</param>
@@ -41,8 +47,8 @@ internal static class ShortLivedWorker
         CancellationToken superseded = default
     )
     {
-        var services = TestWorkerServices
-            .Create(kubernetes, kafka, platform.Clock)
+        var services = platform
+            .WorkerServices(kubernetes, kafka)
             .AddSingleton(publisher ?? new NullEventPublisher())
             .AddSingleton<HealthResultCache>()
             .AddSingleton<ClusterStatusLoop>()

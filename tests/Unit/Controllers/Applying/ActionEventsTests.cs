@@ -52,7 +52,7 @@ public sealed class ActionEventsTests
             var auditLog = new MemoryEventPublisher();
 
             var desired = Cluster(3, """{"log.retention.ms": 60000}""");
-            await ShortLivedWorker.ApplyAsync(platform, platform.Api, platform.Kafka, desired, publisher: auditLog);
+            await ShortLivedWorker.ApplyAsync(platform, desired, publisher: auditLog);
 
             Assert.Contains(auditLog.Lines, line =>
                 line.StartsWith("change.progressed", StringComparison.Ordinal)
@@ -91,9 +91,7 @@ public sealed class ActionEventsTests
     }
 
     private static async Task ApplyAsync(SimulatedPlatform platform, DesiredResource desired) =>
-        Assert.IsType<Outcome.Applied>(
-            await ShortLivedWorker.ApplyAsync(platform, platform.Api, platform.Kafka, desired)
-        );
+        Assert.IsType<Outcome.Applied>(await ShortLivedWorker.ApplyAsync(platform, desired));
 
     private static DesiredResource Cluster(int controllers, string config = "{}") =>
         World.Cluster(brokers: 1, config: config, controllers: controllers);

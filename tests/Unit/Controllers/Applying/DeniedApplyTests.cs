@@ -4,7 +4,6 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Tests.Support.Bus;
-using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.DependencyInjection;
@@ -64,8 +63,8 @@ public sealed class DeniedApplyTests
         var bus = new SimulatedBus(platform.Clock, new Random(1));
         platform.Run(async () =>
         {
-            await using var services = TestWorkerServices
-                .Create(platform.Api, platform.Kafka, platform.Clock)
+            await using var services = platform
+                .WorkerServices()
                 .AddSingleton<IEventPublisher>(bus)
                 .BuildServiceProvider();
             var (board, handler) = (

@@ -45,9 +45,7 @@ public sealed class DeniedDeleteTests
                     superseded.Cancel();
                 return Respond(review, isAllowed: denials-- <= 0);
             });
-            await using var services = TestWorkerServices
-                .Create(platform.Api, platform.Kafka, platform.Clock)
-                .BuildServiceProvider();
+            await using var services = platform.WorkerServices().BuildServiceProvider();
             var change = Planner.PlanDelete(
                 World.OrdersCluster,
                 World.Commit,

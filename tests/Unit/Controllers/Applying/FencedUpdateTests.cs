@@ -19,9 +19,7 @@ public sealed class FencedUpdateTests
             var live = await platform.ApplyAsync(World.Registry().Manifest);
             var denials = 1;
             platform.Api.UseAdmission(review => DeniedDeleteTests.Respond(review, isAllowed: denials-- <= 0));
-            await using var worker = TestWorkerServices
-                .Create(platform.Api, platform.Kafka, platform.Clock)
-                .BuildServiceProvider();
+            await using var worker = platform.WorkerServices().BuildServiceProvider();
             var scaled = World.Registry(""" "replicas":3 """);
             var request = ChangeRequests.Of(scaled) with { Leader = new LeaderTerm("gitopskafka", "ended", "uid", 1) };
 

@@ -35,9 +35,7 @@ public sealed class PendingSettingsTests
             Assert.Equal(ChangeOperation.Update, retry.Operation);
             Assert.IsType<Cause.FromCommit>(retry.Cause);
 
-            Assert.IsType<Outcome.Applied>(
-                await ShortLivedWorker.ApplyAsync(_platform, _platform.Api, _platform.Kafka, desired, retry)
-            );
+            Assert.IsType<Outcome.Applied>(await ShortLivedWorker.ApplyAsync(_platform, desired, retry));
 
             Assert.Equal("2000", _platform.OrdersCluster.SettingsOf(0)[Backoff].ClusterWide);
             Assert.True((await GetLiveAsync(desired)).IsConditionTrue("Ready"));
@@ -55,7 +53,7 @@ public sealed class PendingSettingsTests
 
             var retry = (await PlanAsync(desired, isKafkaObserved: true))!;
             Assert.Empty(retry.Effects);
-            await ShortLivedWorker.ApplyAsync(_platform, _platform.Api, _platform.Kafka, desired, retry);
+            await ShortLivedWorker.ApplyAsync(_platform, desired, retry);
 
             Assert.True((await GetLiveAsync(desired)).IsConditionTrue("Ready"));
             Assert.Null(await PlanAsync(desired, isKafkaObserved: true));
@@ -63,7 +61,7 @@ public sealed class PendingSettingsTests
 
     private async Task<DesiredResource> TimeOutAsync()
     {
-        await ShortLivedWorker.ApplyAsync(_platform, _platform.Api, _platform.Kafka, Cluster(1000));
+        await ShortLivedWorker.ApplyAsync(_platform, Cluster(1000));
         var desired = Cluster(2000);
         var change = await PlanAsync(desired, isKafkaObserved: false);
         var outcome = await ShortLivedWorker.ApplyAsync(
@@ -79,9 +77,7 @@ public sealed class PendingSettingsTests
 
     private async Task<Change?> PlanAsync(DesiredResource desired, bool isKafkaObserved)
     {
-        await using var services = TestWorkerServices
-            .Create(_platform.Api, _platform.Kafka, _platform.Clock)
-            .BuildServiceProvider();
+        await using var services = _platform.WorkerServices().BuildServiceProvider();
         var observer = services.GetRequiredService<ClusterReader>();
         var observed = await observer.ObserveClusterAsync(desired.Manifest.Key, CancellationToken.None);
         if (isKafkaObserved)

@@ -1,10 +1,7 @@
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
 
@@ -19,17 +16,19 @@ public sealed class TopicMinInSyncReplicasTests
     public void Only_min_insync_replicas_waits_for_a_partition_without_in_sync_replicas() =>
         _platform.Run(async () =>
         {
+            Assert.IsType<Outcome.Applied>(await ShortLivedWorker.ApplyAsync(_platform, World.Cluster(4)));
             Assert.IsType<Outcome.Applied>(
-                await ShortLivedWorker.ApplyAsync(_platform, _platform.Api, _platform.Kafka, World.Cluster(4))
+                await _platform.ApplyChangeAsync(World.Topic(config: """{"min.insync.replicas": 1}"""))
             );
-            Assert.IsType<Outcome.Applied>(await ApplyAsync(World.Topic(config: """{"min.insync.replicas": 1}""")));
             foreach (var broker in Enumerable.Range(0, 3))
                 await _platform.DeletePodAsync($"orders-brokers-{broker}");
 
-            var change = ApplyAsync(World.Topic(config: """{"min.insync.replicas": 2, "retention.ms": -1}"""));
+            var change = _platform.ApplyChangeAsync(
+                World.Topic(config: """{"min.insync.replicas": 2, "retention.ms": -1}""")
+            );
             await _platform.WaitAsync(2);
 
-            var config = (await DescribeTopicAsync()).Config;
+            var config = (await _platform.DescribeTopicAsync()).Config;
             Assert.Equal(("1", "-1"), (config["min.insync.replicas"], config["retention.ms"]));
             var ready = (await _platform.Api.GetAsync(World.Topic().Manifest.Key, default))!
                 .At("status", "conditions")!
@@ -40,18 +39,9 @@ public sealed class TopicMinInSyncReplicasTests
             );
 
             Assert.IsType<Outcome.Applied>(await change);
-            Assert.Equal("2", (await DescribeTopicAsync()).Config["min.insync.replicas"]);
-            Assert.All((await DescribeTopicAsync()).Partitions, partition => Assert.NotNull(partition.Leader));
+            Assert.Equal("2", (await _platform.DescribeTopicAsync()).Config["min.insync.replicas"]);
+            Assert.All((await _platform.DescribeTopicAsync()).Partitions, partition =>
+                Assert.NotNull(partition.Leader)
+            );
         });
-
-    private async Task<Outcome> ApplyAsync(DesiredResource topic)
-    {
-        await using var services = TestWorkerServices
-            .Create(_platform.Api, _platform.Kafka, _platform.Clock)
-            .BuildServiceProvider();
-        return await services.ApplyAsync(ChangeRequests.Of(topic), topic);
-    }
-
-    private async Task<TopicView> DescribeTopicAsync() =>
-        (await _platform.Orders.DescribeTopicsAsync(["orders.v1"], default))["orders.v1"];
 }

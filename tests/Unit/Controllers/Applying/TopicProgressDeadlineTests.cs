@@ -51,9 +51,7 @@ public sealed class TopicProgressDeadlineTests
         platform.Run(async () =>
         {
             await platform.ApplyAsync(World.Cluster().Manifest);
-            await using var services = TestWorkerServices
-                .Create(platform.Api, platform.Kafka, platform.Clock)
-                .BuildServiceProvider();
+            await using var services = platform.WorkerServices().BuildServiceProvider();
             var change = services.ApplyAsync(
                 ChangeRequests.Of(World.Topic(), "change-1", ChangeOperation.Create),
                 World.Topic()

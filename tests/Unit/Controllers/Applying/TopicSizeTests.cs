@@ -7,7 +7,6 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
 
@@ -24,7 +23,7 @@ public sealed class TopicSizeTests
     public void New_topic_gets_the_defaults_of_the_cluster_and_reports_them_in_its_status() =>
         Run(async () =>
         {
-            Assert.IsType<Outcome.Applied>(await ApplyAsync(World.TopicWithDefaults()));
+            Assert.IsType<Outcome.Applied>(await _platform.ApplyChangeAsync(World.TopicWithDefaults()));
 
             var status = (await _platform.Api.GetAsync(World.Topic().Manifest.Key, default))!.At("status")!.Value;
             Assert.Equal(4, status.GetProperty("partitions").GetInt32());
@@ -35,11 +34,11 @@ public sealed class TopicSizeTests
     public void Removing_the_fields_leaves_an_existing_topic_unchanged() =>
         Run(async () =>
         {
-            await ApplyAsync(World.Topic(partitions: 2, replicas: 3));
+            await _platform.ApplyChangeAsync(World.Topic(partitions: 2, replicas: 3));
 
-            Assert.IsType<Outcome.Applied>(await ApplyAsync(World.TopicWithDefaults()));
+            Assert.IsType<Outcome.Applied>(await _platform.ApplyChangeAsync(World.TopicWithDefaults()));
 
-            var topic = await DescribeTopicAsync();
+            var topic = await _platform.DescribeTopicAsync();
             Assert.Equal((2, 3), (topic.Partitions.Length, topic.ReplicationFactor));
         });
 
@@ -49,22 +48,22 @@ public sealed class TopicSizeTests
         {
             var large = World.Topic(partitions: 10_000, config: """{"retention.ms": 1000}""");
 
-            Assert.IsType<Outcome.Applied>(await ApplyAsync(large));
+            Assert.IsType<Outcome.Applied>(await _platform.ApplyChangeAsync(large));
 
-            Assert.Equal(10_000, (await DescribeTopicAsync()).Partitions.Length);
+            Assert.Equal(10_000, (await _platform.DescribeTopicAsync()).Partitions.Length);
         });
 
     [Fact]
     public void Partitions_that_an_earlier_request_added_do_not_fail_the_change() =>
         Run(async () =>
         {
-            await ApplyAsync(World.Topic(partitions: 6));
+            await _platform.ApplyChangeAsync(World.Topic(partitions: 6));
             var kafka = new ResendingKafka(_platform.Orders);
 
-            var outcome = await ApplyAsync(World.Topic(partitions: 12), kafka);
+            var outcome = await _platform.ApplyChangeAsync(World.Topic(partitions: 12), kafka);
 
             Assert.IsType<Outcome.Applied>(outcome);
-            Assert.Equal(12, (await DescribeTopicAsync()).Partitions.Length);
+            Assert.Equal(12, (await _platform.DescribeTopicAsync()).Partitions.Length);
         });
 
     [Fact]
@@ -73,7 +72,7 @@ public sealed class TopicSizeTests
         {
             var kafka = new LaggingKafka(_platform.Orders);
 
-            Assert.IsType<Outcome.Applied>(await ApplyAsync(World.Topic(), kafka));
+            Assert.IsType<Outcome.Applied>(await _platform.ApplyChangeAsync(World.Topic(), kafka));
 
             Assert.Equal(1, kafka.Writes);
         });
@@ -81,22 +80,9 @@ public sealed class TopicSizeTests
     private void Run(Func<Task> test) =>
         _platform.Run(async () =>
         {
-            Assert.IsType<Outcome.Applied>(
-                await ShortLivedWorker.ApplyAsync(_platform, _platform.Api, _platform.Kafka, Cluster)
-            );
+            Assert.IsType<Outcome.Applied>(await ShortLivedWorker.ApplyAsync(_platform, Cluster));
             await test();
         });
-
-    private async Task<Outcome> ApplyAsync(DesiredResource topic, IKafkaAdminProvider? kafka = null)
-    {
-        await using var services = TestWorkerServices
-            .Create(_platform.Api, kafka ?? _platform.Kafka, _platform.Clock)
-            .BuildServiceProvider();
-        return await services.ApplyAsync(ChangeRequests.Of(topic), topic);
-    }
-
-    private async Task<TopicView> DescribeTopicAsync() =>
-        (await _platform.Orders.DescribeTopicsAsync(["orders.v1"], default))["orders.v1"];
 
     /// <summary>Reports no topics in its first four descriptions.</summary>
     private sealed class LaggingKafka(IKafkaAdmin admin) : DelegatingKafkaAdmin, IKafkaAdminProvider

@@ -207,7 +207,7 @@ public sealed class VolumeExpansionStepTests
         CancellationToken superseded = default
     )
     {
-        await using var worker = CreateWorker(platform, api);
+        await using var worker = platform.WorkerServices(api).BuildServiceProvider();
         var tracker = worker.GetRequiredService<WorkTracker>();
         tracker.Changed += _ => _reportedSteps.Add(tracker.Get(desired.Key)?.Step ?? "");
         return await worker.ApplyAsync(ChangeRequests.Of(desired), desired, superseded);
@@ -253,9 +253,6 @@ public sealed class VolumeExpansionStepTests
             $"{pvc.Key.Name} {pvc.At("status", "capacity", "storage")} of "
             + $"{pvc.At("spec", "resources", "requests", "storage")}"
         );
-
-    private static ServiceProvider CreateWorker(SimulatedPlatform platform, IKubernetesApi api) =>
-        TestWorkerServices.Create(api, platform.Kafka, platform.Clock).BuildServiceProvider();
 
     private static DesiredResource Cluster(string size) =>
         World.ClusterOf(

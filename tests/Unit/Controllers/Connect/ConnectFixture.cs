@@ -1,4 +1,3 @@
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.Runner;
@@ -10,7 +9,6 @@ using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Connect;
@@ -80,7 +78,7 @@ internal sealed class ConnectFixture
     public async Task RunWithLoopsAsync(Func<Task> test)
     {
         using var stop = new CancellationTokenSource();
-        var caches = new WatchCaches(_platform.Api, null, _platform.Clock, new Random(1), NullLoggerFactory.Instance);
+        var caches = _platform.CreateCaches();
         await using var services = CreateServices(_platform.Api)
             .AddSingleton(caches)
             .AddSingleton<ConnectLoop>()
@@ -98,5 +96,5 @@ internal sealed class ConnectFixture
     }
 
     private IServiceCollection CreateServices(IKubernetesApi api) =>
-        TestWorkerServices.Create(api, _platform.Kafka, _platform.Clock).AddSingleton<IConnectApiProvider>(_connects);
+        _platform.WorkerServices(api).AddSingleton<IConnectApiProvider>(_connects);
 }

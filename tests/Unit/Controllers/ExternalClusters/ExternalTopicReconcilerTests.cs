@@ -101,9 +101,7 @@ public sealed class ExternalTopicReconcilerTests
                 new ApplyOptions(MetadataKeys.StatusManager),
                 default
             );
-            await using var worker = TestWorkerServices
-                .Create(_platform.Api, _kafka, _platform.Clock)
-                .BuildServiceProvider();
+            await using var worker = _platform.WorkerServices(kafka: _kafka).BuildServiceProvider();
             await test(worker);
         });
 

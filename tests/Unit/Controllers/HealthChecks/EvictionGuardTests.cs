@@ -73,10 +73,7 @@ public sealed class EvictionGuardTests
     /// <returns>The resulting <c>maxUnavailable</c> of the brokers' PodDisruptionBudget.</returns>
     private async Task<int> ReconcileBudgetAsync()
     {
-        await using var services = TestWorkerServices
-            .Create(Platform.Api, Platform.Kafka, Platform.Clock)
-            .AddSingleton<EvictionGuard>()
-            .BuildServiceProvider();
+        await using var services = Platform.WorkerServices().AddSingleton<EvictionGuard>().BuildServiceProvider();
         var observed = await services
             .GetRequiredService<ClusterReader>()
             .ObserveClusterAsync(_orders.Manifest.Key, default);

@@ -233,8 +233,8 @@ public sealed class HealthLoopTests
         var platform = new SimulatedPlatform();
         platform.Run(async () =>
         {
-            await using var worker = TestWorkerServices
-                .Create(platform.Api, platform.Kafka, platform.Clock)
+            await using var worker = platform
+                .WorkerServices()
                 .AddMetrics()
                 .AddSingleton<ClusterStatusLoop>()
                 .AddHealthChecking(new ConfigurationBuilder().Build().GetSection(HealthOptions.Section))

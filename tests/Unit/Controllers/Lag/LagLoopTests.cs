@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Adapters.Lag;
 using GitOpsKafka.Controllers.Clusters.Lag;
 using GitOpsKafka.Platform.Objects;
@@ -22,13 +21,7 @@ public sealed class LagLoopTests
     public void Lag_is_exported_only_for_a_running_cluster_that_the_worker_owns_and_that_has_it_enabled() =>
         _platform.Run(async () =>
         {
-            var caches = new WatchCaches(
-                _platform.Api,
-                null,
-                _platform.Clock,
-                new Random(1),
-                NullLoggerFactory.Instance
-            );
+            var caches = _platform.CreateCaches();
             var loop = new LagLoop(
                 caches,
                 _assignment,

@@ -50,7 +50,7 @@ internal sealed class MonitoredCluster
         var cluster = new MonitoredCluster();
         cluster.Platform.Run(async () =>
         {
-            await ShortLivedWorker.ApplyAsync(cluster.Platform, cluster.Platform.Api, cluster.Platform.Kafka, Spec());
+            await ShortLivedWorker.ApplyAsync(cluster.Platform, Spec());
             await cluster.Platform.Orders.CreateTopicAsync(
                 "orders.v1",
                 8,

@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
@@ -13,7 +12,6 @@ using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Controllers.Applying;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Monitoring;
 
@@ -39,9 +37,9 @@ internal sealed class MonitoringWorker : IAsyncDisposable
             write => BeforeWrite?.Invoke(write),
             write => AfterWrite?.Invoke(write)
         );
-        var caches = new WatchCaches(api, null, platform.Clock, new Random(1), NullLoggerFactory.Instance);
-        _services = TestWorkerServices
-            .Create(api, platform.Kafka, platform.Clock)
+        var caches = platform.CreateCaches(api);
+        _services = platform
+            .WorkerServices(api)
             .AddMetrics()
             .AddSingleton(caches)
             .AddSingleton(Assignment)

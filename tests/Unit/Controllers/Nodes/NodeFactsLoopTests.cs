@@ -80,8 +80,8 @@ public sealed class NodeFactsLoopTests
         var platform = new SimulatedPlatform();
         platform.Run(async () =>
         {
-            await using var services = TestWorkerServices
-                .Create(platform.Api, platform.Kafka, platform.Clock)
+            await using var services = platform
+                .WorkerServices()
                 .AddSingleton<NodeFactsWriter>()
                 .AddSingleton<NodeFactsLoop>()
                 .BuildServiceProvider();

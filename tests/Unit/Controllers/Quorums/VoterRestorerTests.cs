@@ -20,15 +20,13 @@ public sealed class VoterRestorerTests
         var platform = new SimulatedPlatform();
         platform.Run(async () =>
         {
-            Assert.IsType<Outcome.Applied>(
-                await ShortLivedWorker.ApplyAsync(platform, platform.Api, platform.Kafka, World.Cluster())
-            );
+            Assert.IsType<Outcome.Applied>(await ShortLivedWorker.ApplyAsync(platform, World.Cluster()));
             var lost = (await platform.Orders.DescribeQuorumAsync(default)).Voters.Single(voter => voter.Id == 1001);
             await platform.Orders.RemoveVoterAsync("", lost.Id, lost.Directory!, direct: null, default);
 
             var publisher = new MemoryEventPublisher();
-            await using var services = TestWorkerServices
-                .Create(platform.Api, platform.Kafka, platform.Clock)
+            await using var services = platform
+                .WorkerServices()
                 .AddSingleton<IEventPublisher>(publisher)
                 .AddSingleton<QuorumLoop>()
                 .BuildServiceProvider();

@@ -68,8 +68,8 @@ public sealed class PendingCompatibilityTests
     private async Task<Outcome> ApplyDuringOutageAsync()
     {
         var platform = _fixture.Platform;
-        await using var worker = TestWorkerServices
-            .Create(platform.Api, new UnreachableRegistries(platform.Kafka), platform.Clock)
+        await using var worker = platform
+            .WorkerServices(kafka: new UnreachableRegistries(platform.Kafka))
             .BuildServiceProvider();
         var delta = new FieldDelta("spec.compatibility", null, JsonSerializer.SerializeToElement("FULL"));
         return await worker.ApplyAsync(ChangeRequests.Of(Full) with { Deltas = [delta] }, Full);

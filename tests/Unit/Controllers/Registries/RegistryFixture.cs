@@ -52,6 +52,5 @@ internal sealed class RegistryFixture
             .DeleteAsync(ChangeRequests.Of(desired, change.Id, ChangeOperation.Delete), default, default);
     }
 
-    private ServiceProvider CreateWorker() =>
-        TestWorkerServices.Create(_platform.Api, _platform.Kafka, _platform.Clock).BuildServiceProvider();
+    private ServiceProvider CreateWorker() => _platform.WorkerServices().BuildServiceProvider();
 }

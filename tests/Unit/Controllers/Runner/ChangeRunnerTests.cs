@@ -106,9 +106,7 @@ public sealed class ChangeRunnerTests
     [Fact]
     public void Worker_has_a_controller_for_every_kind()
     {
-        using var worker = TestWorkerServices
-            .Create(_platform.Api, _platform.Kafka, _platform.Clock)
-            .BuildServiceProvider();
+        using var worker = _platform.WorkerServices().BuildServiceProvider();
 
         Assert.Equal(
             ResourceKinds.All.Select(kind => kind.Name).Order(StringComparer.Ordinal),
@@ -127,8 +125,8 @@ public sealed class ChangeRunnerTests
         _platform.Run(async () =>
         {
             await _platform.ApplyAsync(World.Cluster().Manifest);
-            await using var worker = TestWorkerServices
-                .Create(_platform.Api, _platform.Kafka, _platform.Clock)
+            await using var worker = _platform
+                .WorkerServices()
                 .AddSingleton(new KindControllers([new ScriptedController(resultOf, _reports)]))
                 .BuildServiceProvider();
             var startedAt = _platform.Clock.GetTimestamp();

@@ -1,5 +1,4 @@
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -9,7 +8,6 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
-using Microsoft.Extensions.Logging.Abstractions;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
@@ -44,13 +42,7 @@ public sealed class RemovalLoopTests
         {
             await _platform.ApplyAsync(Cluster("orders"));
             await _platform.ApplyAsync(Cluster("dead"));
-            var caches = new WatchCaches(
-                _platform.Api,
-                null,
-                _platform.Clock,
-                new Random(1),
-                NullLoggerFactory.Instance
-            );
+            var caches = _platform.CreateCaches();
             using var stop = new CancellationTokenSource();
             var running = Task.WhenAll(
                 caches.RunAsync(stop.Token),

@@ -1,4 +1,3 @@
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Users;
 using GitOpsKafka.Controllers.Writes;
@@ -11,7 +10,6 @@ using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
@@ -224,15 +222,9 @@ public sealed class TenantGuardTests
             await _platform.ApplyAsync(Brokers());
             await _platform.WaitAsync(15);
             using var stop = new CancellationTokenSource();
-            var caches = new WatchCaches(
-                _platform.Api,
-                watched,
-                _platform.Clock,
-                new Random(1),
-                NullLoggerFactory.Instance
-            );
-            await using var worker = TestWorkerServices
-                .Create(_platform.Api, _platform.Kafka, _platform.Clock)
+            var caches = _platform.CreateCaches(namespaces: watched);
+            await using var worker = _platform
+                .WorkerServices()
                 .AddSingleton(caches)
                 .AddSingleton(new ProgressDeadlineFactory(_platform.Clock, caches, new Random(1)))
                 .BuildServiceProvider();

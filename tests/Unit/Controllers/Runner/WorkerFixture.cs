@@ -9,7 +9,6 @@ using GitOpsKafka.Tests.Unit.Controllers.Teardowns;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
@@ -48,9 +47,9 @@ internal sealed class WorkerFixture : IEventPublisher
             IKubernetesApi watched = StaleType is null
                 ? Platform.Api
                 : new StaleWatchKubernetes(Platform.Api, StaleType) { HasInitialList = true };
-            var caches = new WatchCaches(watched, null, Platform.Clock, new Random(1), NullLoggerFactory.Instance);
-            await using var worker = TestWorkerServices
-                .Create(Api, Platform.Kafka, Platform.Clock)
+            var caches = Platform.CreateCaches(watched);
+            await using var worker = Platform
+                .WorkerServices(Api)
                 .AddSingleton(caches)
                 .AddSingleton<IEventPublisher>(this)
                 .BuildServiceProvider();
@@ -72,9 +71,7 @@ internal sealed class WorkerFixture : IEventPublisher
     /// <summary>Applies the change of a commit with another worker.</summary>
     public async Task ApplyElsewhereAsync(DesiredResource desired, long sequence)
     {
-        await using var other = TestWorkerServices
-            .Create(Platform.Api, Platform.Kafka, Platform.Clock)
-            .BuildServiceProvider();
+        await using var other = Platform.WorkerServices().BuildServiceProvider();
         Assert.IsType<Outcome.Applied>(await other.ApplyAsync(RequestOf(desired, sequence), desired));
     }
 

@@ -5,7 +5,6 @@ using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -152,7 +151,7 @@ public sealed class ReplicationFactorTests
         Run(async () =>
         {
             await ApplyAsync(World.Topic(partitions: 1, replicas: 1));
-            var broker = (await DescribeTopicAsync()).Partitions[0].Replicas[0];
+            var broker = (await _platform.DescribeTopicAsync()).Partitions[0].Replicas[0];
             var throttle = new Dictionary<string, string?>
             {
                 ["leader.replication.throttled.replicas"] = $"0:{broker}",
@@ -165,7 +164,7 @@ public sealed class ReplicationFactorTests
 
             Assert.IsType<Outcome.Applied>(await ApplyAsync(WithoutFactor(World.Topic(partitions: 2))));
 
-            Assert.All((await DescribeTopicAsync()).Partitions, partition =>
+            Assert.All((await _platform.DescribeTopicAsync()).Partitions, partition =>
                 Assert.Equal(2, partition.Replicas.Length)
             );
         });
@@ -179,7 +178,7 @@ public sealed class ReplicationFactorTests
 
             Assert.IsType<Outcome.Applied>(await ApplyAsync(WithoutFactor(World.Topic(partitions: 8))));
 
-            var partitions = (await DescribeTopicAsync()).Partitions;
+            var partitions = (await _platform.DescribeTopicAsync()).Partitions;
             Assert.Equal(Enumerable.Repeat(1, 8), partitions.Select(partition => partition.Replicas.Length));
         });
 
@@ -194,7 +193,7 @@ public sealed class ReplicationFactorTests
 
             Assert.IsType<Outcome.Applied>(await ApplyAsync(setsFactor ? changed : WithoutFactor(changed)));
 
-            Assert.Equal(2, (await DescribeTopicAsync()).Partitions[0].Replicas.Length);
+            Assert.Equal(2, (await _platform.DescribeTopicAsync()).Partitions[0].Replicas.Length);
             var live = await _platform.Api.GetAsync(World.Topic().Manifest.Key, default);
             Assert.Equal(1, live!.At("status", "replicationFactor")!.Value.GetInt32());
         });
@@ -219,7 +218,9 @@ public sealed class ReplicationFactorTests
             );
 
             Assert.Equal(3, kafka.RejectionTimes.Distinct().Count());
-            Assert.All((await DescribeTopicAsync()).Partitions, partition => Assert.Single(partition.Replicas));
+            Assert.All((await _platform.DescribeTopicAsync()).Partitions, partition =>
+                Assert.Single(partition.Replicas)
+            );
         });
 
     /// <summary>
@@ -243,15 +244,15 @@ public sealed class ReplicationFactorTests
             Assert.IsType<Outcome.Applied>(
                 await ShortLivedWorker.ApplyAsync(
                     _platform,
-                    _platform.Api,
-                    _platform.Kafka,
                     Cluster,
                     (await ShortLivedWorker.PlanAsync(_platform, Cluster))!
                 )
             );
 
             await AssertSettledAsync(1);
-            Assert.DoesNotContain((await DescribeTopicAsync()).Partitions, partition => partition.Replicas.Contains(3));
+            Assert.DoesNotContain((await _platform.DescribeTopicAsync()).Partitions, partition =>
+                partition.Replicas.Contains(3)
+            );
         });
 
     private static DesiredResource WithoutFactor(DesiredResource topic)
@@ -265,7 +266,7 @@ public sealed class ReplicationFactorTests
     private async Task CreateMovingTopicAsync()
     {
         await ApplyAsync(World.Topic(replicas: 1));
-        var otherBroker = ((await DescribeTopicAsync()).Partitions[0].Replicas[0] + 1) % 4;
+        var otherBroker = ((await _platform.DescribeTopicAsync()).Partitions[0].Replicas[0] + 1) % 4;
         await _platform.Orders.ReassignAsync(
             [new PartitionPlacement(new PartitionId("orders.v1", 0), [otherBroker])],
             default
@@ -275,9 +276,7 @@ public sealed class ReplicationFactorTests
     private void Run(Func<Task> test) =>
         _platform.Run(async () =>
         {
-            Assert.IsType<Outcome.Applied>(
-                await ShortLivedWorker.ApplyAsync(_platform, _platform.Api, _platform.Kafka, Cluster)
-            );
+            Assert.IsType<Outcome.Applied>(await ShortLivedWorker.ApplyAsync(_platform, Cluster));
             await test();
         });
 
@@ -288,32 +287,19 @@ public sealed class ReplicationFactorTests
         CancellationToken superseded = default
     )
     {
-        await using var services = TestWorkerServices
-            .Create(_platform.Api, kafka ?? _platform.Kafka, _platform.Clock)
+        await using var services = _platform
+            .WorkerServices(kafka: kafka)
             .AddSingleton<IEventPublisher>(_bus)
             .BuildServiceProvider();
-        var request = new PlatformEvent.ChangeRequested(
-            $"change-{topic.Hash[..8]}",
-            "plan-1",
-            operation,
-            topic.Key,
-            CauseData.Of(new Cause.FromCommit(World.Commit)),
-            [],
-            [],
-            topic.Manifest.Json
-        );
-        return await services.ApplyAsync(request, topic, superseded);
+        return await services.ApplyAsync(ChangeRequests.Of(topic, operation: operation), topic, superseded);
     }
-
-    private async Task<TopicView> DescribeTopicAsync() =>
-        (await _platform.Orders.DescribeTopicsAsync(["orders.v1"], default))["orders.v1"];
 
     /// <summary>
     /// Asserts that all replicas exist and are in sync, that the throttle is removed, and that Kafka rejected no write.
     /// </summary>
     private async Task AssertSettledAsync(int replicas, int partitions = 6)
     {
-        var topic = await DescribeTopicAsync();
+        var topic = await _platform.DescribeTopicAsync();
         Assert.Equal(partitions, topic.Partitions.Length);
         Assert.All(topic.Partitions, partition =>
             Assert.Equal((replicas, replicas), (partition.Replicas.Length, partition.InSyncReplicas.Length))

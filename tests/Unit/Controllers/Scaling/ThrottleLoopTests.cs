@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kafka.Moving;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Platform.Balancing;
@@ -88,7 +87,7 @@ public sealed class ThrottleLoopTests
     /// <summary>Runs the loop long enough for two polls.</summary>
     private static async Task RunLoopAsync(SimulatedPlatform platform)
     {
-        var caches = new WatchCaches(platform.Api, null, platform.Clock, new Random(1), NullLoggerFactory.Instance);
+        var caches = platform.CreateCaches();
         using var stop = new CancellationTokenSource();
         var running = Task.WhenAll(
             caches.RunAsync(stop.Token),

@@ -1,7 +1,6 @@
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
@@ -12,7 +11,6 @@ using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Scheduling;
@@ -63,7 +61,7 @@ internal sealed class QueueFixture(LoopSettings settings) : ControlLoop
         {
             foreach (var topic in topics)
                 await ApplyTopicAsync(topic);
-            var caches = new WatchCaches(Platform.Api, null, Platform.Clock, new Random(1), NullLoggerFactory.Instance);
+            var caches = Platform.CreateCaches();
             await using var services = new ServiceCollection()
                 .AddMetrics()
                 .AddSingleton<TimeProvider>(Platform.Clock)

@@ -20,7 +20,6 @@ using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Status;
 
@@ -258,7 +257,7 @@ public sealed class ClusterStatusLoopTests
             (platform, services) =>
             {
                 api = new MissingPodKubernetes(platform.Api) { MissingPod = "orders-brokers-2" };
-                var caches = new WatchCaches(api, null, platform.Clock, new Random(1), NullLoggerFactory.Instance);
+                var caches = platform.CreateCaches(api);
                 services.AddSingleton<IKubernetesApi>(api).Replace(ServiceDescriptor.Singleton(caches));
             }
         );
@@ -310,8 +309,8 @@ public sealed class ClusterStatusLoopTests
         var platform = new SimulatedPlatform();
         platform.Run(async () =>
         {
-            var services = TestWorkerServices
-                .Create(platform.Api, platform.Kafka, platform.Clock)
+            var services = platform
+                .WorkerServices()
                 .AddSingleton<HealthResultCache>()
                 .AddSingleton<ClusterStatusLoop>();
             configure?.Invoke(platform, services);

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Teardowns;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
@@ -12,7 +11,6 @@ using GitOpsKafka.Tests.Unit.Controllers.Applying;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Teardowns;
 
@@ -277,9 +275,9 @@ public sealed class TeardownLoopTests
 
         public RunningWorker(SimulatedPlatform platform, IKubernetesApi api)
         {
-            var caches = new WatchCaches(api, null, platform.Clock, new Random(1), NullLoggerFactory.Instance);
-            Services = TestWorkerServices
-                .Create(api, platform.Kafka, platform.Clock)
+            var caches = platform.CreateCaches(api);
+            Services = platform
+                .WorkerServices(api)
                 .AddSingleton(caches)
                 .AddSingleton(new ProgressDeadlineFactory(platform.Clock, caches, new Random(1)))
                 .AddSingleton<TeardownReporter>()

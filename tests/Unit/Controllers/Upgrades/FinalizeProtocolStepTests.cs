@@ -75,9 +75,7 @@ public sealed class FinalizeProtocolStepTests
     }
 
     private static async Task<Outcome.Applied> ApplyAsync(SimulatedPlatform platform, Change? change) =>
-        Assert.IsType<Outcome.Applied>(
-            await ShortLivedWorker.ApplyAsync(platform, platform.Api, platform.Kafka, Cluster, change)
-        );
+        Assert.IsType<Outcome.Applied>(await ShortLivedWorker.ApplyAsync(platform, Cluster, change));
 
     private static Task<KubeObject> SetReportedProtocolAsync(SimulatedPlatform platform, string protocol) =>
         platform.Api.ApplyStatusAsync(

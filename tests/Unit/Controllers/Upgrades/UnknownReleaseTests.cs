@@ -94,27 +94,14 @@ public sealed class UnknownReleaseTests
     }
 
     private async Task ApplyVersionAsync(string version) =>
-        Assert.IsType<Outcome.Applied>(
-            await ShortLivedWorker.ApplyAsync(
-                _platform,
-                _platform.Api,
-                _platform.Kafka,
-                World.Cluster(version: version)
-            )
-        );
+        Assert.IsType<Outcome.Applied>(await ShortLivedWorker.ApplyAsync(_platform, World.Cluster(version: version)));
 
     private async Task FinalizeAsync(string version)
     {
         var change = (await PlanAsync(version))!;
         Assert.IsType<ClusterEffect.Finalize>(Assert.Single(change.Effects));
         Assert.IsType<Outcome.Applied>(
-            await ShortLivedWorker.ApplyAsync(
-                _platform,
-                _platform.Api,
-                _platform.Kafka,
-                World.Cluster(version: version),
-                change
-            )
+            await ShortLivedWorker.ApplyAsync(_platform, World.Cluster(version: version), change)
         );
     }
 

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Migrations.Users;
@@ -13,10 +12,10 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
+using GitOpsKafka.Tests.Unit.Controllers.Teardowns;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
@@ -125,10 +124,7 @@ internal sealed class UserFixture
     public Task ApplyObjectAsync(KubeObject resource) => _platform.ApplyAsync(resource);
 
     /// <summary>Returns a worker that keeps its memory between changes.</summary>
-    public ServiceProvider CreateWorker() =>
-        TestWorkerServices
-            .Create(_platform.Api, WorkerKafka ?? _platform.Kafka, _platform.Clock)
-            .BuildServiceProvider();
+    public ServiceProvider CreateWorker() => _platform.WorkerServices(kafka: WorkerKafka).BuildServiceProvider();
 
     /// <summary>Applies one change with a new worker.</summary>
     /// <param name="onWrite">Called with each write, either before or after it.</param>
@@ -171,20 +167,10 @@ internal sealed class UserFixture
     public async Task RunWithLoopsAsync(Func<ServiceProvider, Task> test)
     {
         using var stop = new CancellationTokenSource();
-        var caches = new WatchCaches(
+        var caches = _platform.CreateCaches(
             IsUserCacheStale
-                ? new GitOpsKafka.Tests.Unit.Controllers.Teardowns.StaleWatchKubernetes(
-                    _platform.Api,
-                    ResourceKinds.Users
-                )
-                {
-                    HasInitialList = true,
-                }
-                : _platform.Api,
-            null,
-            _platform.Clock,
-            new Random(1),
-            NullLoggerFactory.Instance
+                ? new StaleWatchKubernetes(_platform.Api, ResourceKinds.Users) { HasInitialList = true }
+                : null
         );
         var kafka = new InterceptingKafka(_platform.Kafka, _ =>
         {
@@ -204,8 +190,8 @@ internal sealed class UserFixture
             },
             null
         );
-        await using var services = TestWorkerServices
-            .Create(kubernetes, kafka, _platform.Clock)
+        await using var services = _platform
+            .WorkerServices(kubernetes, kafka)
             .AddSingleton(caches)
             .AddSingleton(new ProgressDeadlineFactory(_platform.Clock, caches, new Random(1)))
             .AddSingleton(Options.Create(new CertificateOptions()))

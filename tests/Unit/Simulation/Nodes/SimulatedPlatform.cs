@@ -1,4 +1,8 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kafka;
@@ -6,6 +10,10 @@ using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Nodes;
 using GitOpsKafka.Simulation.Time;
 using GitOpsKafka.Tests.Support.Time;
+using GitOpsKafka.Tests.Support.Workers;
+using GitOpsKafka.Tests.Unit.Controllers;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Unit.Simulation.Nodes;
 
@@ -56,6 +64,25 @@ internal sealed class SimulatedPlatform
             await nodes;
         });
 
+    /// <summary>Registers the services of a worker on this platform.</summary>
+    /// <param name="kubernetes">Replaces the worker's Kubernetes client.</param>
+    /// <param name="kafka">Replaces the worker's Kafka clients.</param>
+    public IServiceCollection WorkerServices(IKubernetesApi? kubernetes = null, IKafkaAdminProvider? kafka = null) =>
+        TestWorkerServices.Create(kubernetes ?? Api, kafka ?? Kafka, Clock);
+
+    /// <summary>Creates watch caches that are not running yet.</summary>
+    /// <param name="kubernetes">Replaces the client of the caches.</param>
+    /// <param name="namespaces">The watched namespaces, or null for all.</param>
+    public WatchCaches CreateCaches(IKubernetesApi? kubernetes = null, string? namespaces = null) =>
+        new(kubernetes ?? Api, namespaces, Clock, new Random(1), NullLoggerFactory.Instance);
+
+    /// <summary>Applies one change with a new worker whose loops do not run.</summary>
+    public async Task<Outcome> ApplyChangeAsync(DesiredResource desired, IKafkaAdminProvider? kafka = null)
+    {
+        await using var worker = WorkerServices(kafka: kafka).BuildServiceProvider();
+        return await worker.ApplyAsync(ChangeRequests.Of(desired), desired);
+    }
+
     public Task<KubeObject> ApplyAsync(KubeObject desired) =>
         Api.ApplyAsync(desired, new ApplyOptions(MetadataKeys.FieldManager), default);
 
@@ -66,6 +93,10 @@ internal sealed class SimulatedPlatform
 
     public async Task<KubeObject> GetStatefulSetAsync() =>
         (await Api.GetAsync(new ObjectKey(ResourceType.StatefulSets, "streaming", "orders-brokers"), default))!;
+
+    /// <summary>Describes the topic <c>orders.v1</c>.</summary>
+    public async Task<TopicView> DescribeTopicAsync() =>
+        (await Orders.DescribeTopicsAsync(["orders.v1"], default))["orders.v1"];
 
     /// <summary>Returns each broker pod as <c>ordinal:imageTag:state</c>, sorted by name.</summary>
     public async Task<string[]> DescribePodsAsync()
