@@ -47,40 +47,27 @@ internal static class ShortLivedWorker
         CancellationToken superseded = default
     )
     {
-        var services = platform
+        await using var provider = platform
             .WorkerServices(kubernetes, kafka)
             .AddSingleton(publisher ?? new NullEventPublisher())
             .AddSingleton<HealthResultCache>()
             .AddSingleton<ClusterStatusLoop>()
-            .AddSingleton<QuorumLoop>();
-        await using var provider = services.BuildServiceProvider();
-        var caches = (WatchCaches)
-            services.Single(service => service.ServiceType == typeof(WatchCaches)).ImplementationInstance!;
-        using var stop = new CancellationTokenSource();
-        var running = Task.WhenAll(
-            caches.RunAsync(stop.Token),
-            provider.RunLoopAsync<ClusterStatusLoop>(stop.Token),
-            provider.RunLoopAsync<QuorumLoop>(stop.Token)
+            .AddSingleton<QuorumLoop>()
+            .BuildServiceProvider();
+        await using var loops = new BackgroundLoops(
+            provider.GetRequiredService<WatchCaches>().RunAsync,
+            provider.RunLoopAsync<ClusterStatusLoop>,
+            provider.RunLoopAsync<QuorumLoop>
         );
-        try
-        {
-            var outcome = await provider.ApplyAsync(
-                ChangeRequests.Of(desired, change?.Id) with
-                {
-                    Deltas = change?.Deltas ?? [],
-                },
-                desired,
-                superseded
-            );
-            await platform.WaitAsync(10);
-            return outcome;
-        }
-        finally
-        {
-#pragma warning disable VSTHRD103 // CancelAsync would leave the simulation's thread.
-            stop.Cancel();
-#pragma warning restore VSTHRD103
-            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
-        }
+        var outcome = await provider.ApplyAsync(
+            ChangeRequests.Of(desired, change?.Id) with
+            {
+                Deltas = change?.Deltas ?? [],
+            },
+            desired,
+            superseded
+        );
+        await platform.WaitAsync(10);
+        return outcome;
     }
 }

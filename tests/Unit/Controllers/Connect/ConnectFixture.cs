@@ -77,22 +77,19 @@ internal sealed class ConnectFixture
     /// </summary>
     public async Task RunWithLoopsAsync(Func<Task> test)
     {
-        using var stop = new CancellationTokenSource();
         var caches = _platform.CreateCaches();
         await using var services = CreateServices(_platform.Api)
             .AddSingleton(caches)
             .AddSingleton<ConnectLoop>()
             .AddSingleton<ConnectorRemovalLoop>()
             .BuildServiceProvider();
-        var running = Task.WhenAll(
-            caches.RunAsync(stop.Token),
-            services.RunLoopAsync<ConnectLoop>(stop.Token),
-            services.RunLoopAsync<MissingParentLoop>(stop.Token),
-            services.RunLoopAsync<ConnectorRemovalLoop>(stop.Token)
+        await using var loops = new BackgroundLoops(
+            caches.RunAsync,
+            services.RunLoopAsync<ConnectLoop>,
+            services.RunLoopAsync<MissingParentLoop>,
+            services.RunLoopAsync<ConnectorRemovalLoop>
         );
         await test();
-        stop.Cancel();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
     }
 
     private IServiceCollection CreateServices(IKubernetesApi api) =>

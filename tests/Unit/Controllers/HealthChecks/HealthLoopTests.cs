@@ -239,17 +239,13 @@ public sealed class HealthLoopTests
                 .AddSingleton<ClusterStatusLoop>()
                 .AddHealthChecking(new ConfigurationBuilder().Build().GetSection(HealthOptions.Section))
                 .BuildServiceProvider();
-            using var stop = new CancellationTokenSource();
-            var loops = new[]
-            {
-                worker.GetRequiredService<WatchCaches>().RunAsync(stop.Token),
-                worker.RunLoopAsync<ClusterStatusLoop>(stop.Token),
-                worker.RunLoopAsync<HealthLoop>(stop.Token),
-            };
+            await using var loops = new BackgroundLoops(
+                worker.GetRequiredService<WatchCaches>().RunAsync,
+                worker.RunLoopAsync<ClusterStatusLoop>,
+                worker.RunLoopAsync<HealthLoop>
+            );
             await CreateClusterAsync(platform);
             await test(platform, worker);
-            stop.Cancel();
-            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll(loops));
         });
     }
 

@@ -29,10 +29,8 @@ public sealed class LagLoopTests
                 _platform.Clock,
                 NullLogger<ConsumerLagPoller>.Instance
             );
-            using var stop = new CancellationTokenSource();
-            var running = Task.WhenAll(
-                caches.RunAsync(stop.Token),
-                TestLoops.RunAsync(loop, caches, _platform.Clock, _assignment, stop.Token)
+            await using var loops = new BackgroundLoops(caches.RunAsync, token =>
+                TestLoops.RunAsync(loop, caches, _platform.Clock, _assignment, token)
             );
             await _platform.ApplyAsync(OrdersCluster("""{"version": "4.2.1"}"""));
             await _platform.ApplyAsync(LabeledBrokers());
@@ -55,8 +53,6 @@ public sealed class LagLoopTests
             );
             await _platform.WaitAsync(2);
             Assert.Empty(loop.Collect());
-            stop.Cancel();
-            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
         });
 
     /// <summary>The caches contain only the StatefulSets that have the label of a cluster.</summary>

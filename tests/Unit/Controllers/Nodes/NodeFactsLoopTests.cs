@@ -85,15 +85,11 @@ public sealed class NodeFactsLoopTests
                 .AddSingleton<NodeFactsWriter>()
                 .AddSingleton<NodeFactsLoop>()
                 .BuildServiceProvider();
-            using var stop = new CancellationTokenSource();
-            var loops = new[]
-            {
-                services.GetRequiredService<WatchCaches>().RunAsync(stop.Token),
-                services.RunLoopAsync<NodeFactsLoop>(stop.Token),
-            };
+            await using var loops = new BackgroundLoops(
+                services.GetRequiredService<WatchCaches>().RunAsync,
+                services.RunLoopAsync<NodeFactsLoop>
+            );
             await test(platform);
-            stop.Cancel();
-            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll(loops));
         });
     }
 

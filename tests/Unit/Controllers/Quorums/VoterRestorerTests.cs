@@ -32,18 +32,14 @@ public sealed class VoterRestorerTests
                 .BuildServiceProvider();
             if (!isAssigned)
                 services.GetRequiredService<WorkerAssignment>().Update([], 12);
-            using var stop = new CancellationTokenSource();
-            var loops = new[]
-            {
-                services.GetRequiredService<WatchCaches>().RunAsync(stop.Token),
-                services.RunLoopAsync<QuorumLoop>(stop.Token),
-            };
+            await using var loops = new BackgroundLoops(
+                services.GetRequiredService<WatchCaches>().RunAsync,
+                services.RunLoopAsync<QuorumLoop>
+            );
             await platform.WaitAsync(5);
 
             Assert.Equal(voters, (await platform.Orders.DescribeQuorumAsync(default)).Voters.Select(voter => voter.Id));
             Assert.Equal(isAssigned ? ["write.finished add voter 1001: applied"] : [], publisher.Lines.Skip(1));
-            stop.Cancel();
-            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll(loops));
         });
     }
 }

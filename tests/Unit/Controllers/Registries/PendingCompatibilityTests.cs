@@ -37,8 +37,7 @@ public sealed class PendingCompatibilityTests
                     );
                 }
 
-                using var stop = new CancellationTokenSource();
-                var loop = worker.RunLoopAsync<KarapaceStatusLoop>(stop.Token);
+                await using var loops = new BackgroundLoops(worker.RunLoopAsync<KarapaceStatusLoop>);
                 await Registry.SetCompatibilityAsync(null, SchemaCompatibility.Backward, default);
 
                 var failed = Assert.IsType<Outcome.Failed>(await ApplyDuringOutageAsync());
@@ -54,9 +53,6 @@ public sealed class PendingCompatibilityTests
 
                 await Registry.SetCompatibilityAsync(null, SchemaCompatibility.None, default);
                 Assert.IsType<Cause.FromDrift>((await PlanAsync())!.Cause);
-
-                stop.Cancel();
-                await Assert.ThrowsAnyAsync<OperationCanceledException>(() => loop);
             },
             prepare: async () =>
             {

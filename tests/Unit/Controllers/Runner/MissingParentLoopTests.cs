@@ -15,8 +15,7 @@ public sealed class MissingParentLoopTests
         _fixture.Run(
             async (worker, _) =>
             {
-                using var stop = new CancellationTokenSource();
-                var loop = worker.RunLoopAsync<MissingParentLoop>(stop.Token);
+                await using var loops = new BackgroundLoops(worker.RunLoopAsync<MissingParentLoop>);
                 await _fixture.Platform.WaitAsync(1);
                 Assert.Empty(_fixture.Api.Requests);
 
@@ -26,8 +25,6 @@ public sealed class MissingParentLoopTests
                 var status = (await _fixture.FindAsync(World.Topic("invoices")))!.At("status")!.Value.GetRawText();
                 Assert.Contains("ClusterNotFound", status, StringComparison.Ordinal);
                 Assert.Equal(KeyValuePair.Create("status KafkaTopic", 2), Assert.Single(_fixture.Api.Requests));
-                stop.Cancel();
-                await Assert.ThrowsAnyAsync<OperationCanceledException>(() => loop);
             },
             CreateTopicsAsync
         );
@@ -42,14 +39,11 @@ public sealed class MissingParentLoopTests
                 await fixture.ApplyElsewhereAsync(World.Topic("orders", partitions: 12), sequence: 2);
                 await fixture.Platform.Api.DeleteAsync(World.Cluster().Manifest.Key, null, default);
 
-                using var stop = new CancellationTokenSource();
-                var loop = worker.RunLoopAsync<MissingParentLoop>(stop.Token);
+                await using var loops = new BackgroundLoops(worker.RunLoopAsync<MissingParentLoop>);
                 await fixture.Platform.WaitAsync(5);
 
                 Assert.Equal(KeyValuePair.Create("status KafkaTopic", 1), Assert.Single(fixture.Api.Requests));
                 Assert.True((await fixture.FindAsync(World.Topic("orders")))!.IsConditionTrue("Ready"));
-                stop.Cancel();
-                await Assert.ThrowsAnyAsync<OperationCanceledException>(() => loop);
             },
             () => fixture.ApplyElsewhereAsync(World.Topic("orders"), sequence: 1)
         );

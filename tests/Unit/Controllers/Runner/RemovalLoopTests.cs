@@ -43,16 +43,11 @@ public sealed class RemovalLoopTests
             await _platform.ApplyAsync(Cluster("orders"));
             await _platform.ApplyAsync(Cluster("dead"));
             var caches = _platform.CreateCaches();
-            using var stop = new CancellationTokenSource();
-            var running = Task.WhenAll(
-                caches.RunAsync(stop.Token),
-                TestLoops.RunAsync(new Loop(_remover), caches, _platform.Clock, new WorkerAssignment(), stop.Token)
+            await using var loops = new BackgroundLoops(caches.RunAsync, token =>
+                TestLoops.RunAsync(new Loop(_remover), caches, _platform.Clock, new WorkerAssignment(), token)
             );
 
             await test();
-
-            stop.Cancel();
-            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
         });
 
     private static KubeObject Cluster(string name) =>

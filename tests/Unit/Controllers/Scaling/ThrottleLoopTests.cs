@@ -88,21 +88,15 @@ public sealed class ThrottleLoopTests
     private static async Task RunLoopAsync(SimulatedPlatform platform)
     {
         var caches = platform.CreateCaches();
-        using var stop = new CancellationTokenSource();
-        var running = Task.WhenAll(
-            caches.RunAsync(stop.Token),
+        await using var loops = new BackgroundLoops(caches.RunAsync, token =>
             TestLoops.RunAsync(
                 new ThrottleLoop(platform.Kafka, NullLogger<ThrottleLoop>.Instance),
                 caches,
                 platform.Clock,
                 new WorkerAssignment(),
-                stop.Token
+                token
             )
         );
         await platform.WaitAsync(660);
-#pragma warning disable VSTHRD103 // CancelAsync would leave the simulation's thread.
-        stop.Cancel();
-#pragma warning restore VSTHRD103
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
     }
 }

@@ -315,16 +315,12 @@ public sealed class ClusterStatusLoopTests
                 .AddSingleton<ClusterStatusLoop>();
             configure?.Invoke(platform, services);
             await using var worker = services.BuildServiceProvider();
-            using var stop = new CancellationTokenSource();
-            var loops = new[]
-            {
-                worker.GetRequiredService<WatchCaches>().RunAsync(stop.Token),
-                worker.RunLoopAsync<ClusterStatusLoop>(stop.Token),
-                worker.RunLoopAsync<PodProblemLoop>(stop.Token),
-            };
+            await using var loops = new BackgroundLoops(
+                worker.GetRequiredService<WatchCaches>().RunAsync,
+                worker.RunLoopAsync<ClusterStatusLoop>,
+                worker.RunLoopAsync<PodProblemLoop>
+            );
             await test(platform, worker);
-            stop.Cancel();
-            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll(loops));
         });
     }
 

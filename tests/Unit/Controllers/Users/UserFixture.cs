@@ -166,7 +166,6 @@ internal sealed class UserFixture
     /// <summary>Runs the test while a worker's loops remove deleted users and update the Secrets of users.</summary>
     public async Task RunWithLoopsAsync(Func<ServiceProvider, Task> test)
     {
-        using var stop = new CancellationTokenSource();
         var caches = _platform.CreateCaches(
             IsUserCacheStale
                 ? new StaleWatchKubernetes(_platform.Api, ResourceKinds.Users) { HasInitialList = true }
@@ -199,14 +198,12 @@ internal sealed class UserFixture
             .AddSingleton<UserSecretLoop>()
             .AddSingleton<UserHistoryLoop>()
             .BuildServiceProvider();
-        var running = Task.WhenAll(
-            caches.RunAsync(stop.Token),
-            services.RunLoopAsync<UserRemovalLoop>(stop.Token),
-            services.RunLoopAsync<UserSecretLoop>(stop.Token),
-            services.RunLoopAsync<UserHistoryLoop>(stop.Token)
+        await using var loops = new BackgroundLoops(
+            caches.RunAsync,
+            services.RunLoopAsync<UserRemovalLoop>,
+            services.RunLoopAsync<UserSecretLoop>,
+            services.RunLoopAsync<UserHistoryLoop>
         );
         await test(services);
-        stop.Cancel();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
     }
 }
