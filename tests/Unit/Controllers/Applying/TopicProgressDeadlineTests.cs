@@ -1,10 +1,7 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
@@ -62,18 +59,5 @@ public sealed class TopicProgressDeadlineTests
     }
 
     private static Task<KubeObject> SetClusterStatusAsync(SimulatedPlatform platform, string message) =>
-        platform.Api.ApplyStatusAsync(
-            KubeObject.Of(
-                World.Cluster().Manifest.Key.Type,
-                new JsonObject
-                {
-                    ["apiVersion"] = ResourceKinds.ApiVersion,
-                    ["kind"] = KafkaCluster.KindName,
-                    ["metadata"] = new JsonObject { ["name"] = "orders", ["namespace"] = "streaming" },
-                    ["status"] = new JsonObject { ["version"] = message },
-                }
-            ),
-            new ApplyOptions(MetadataKeys.StatusManager),
-            default
-        );
+        platform.Api.SetStatusAsync(World.Cluster().Manifest.Key, $$"""{"version": "{{message}}"}""");
 }

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Net;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -127,11 +126,9 @@ public sealed class VolumeExpansionStepTests
     public void Storage_class_without_volume_expansion_fails_the_change_before_any_PVC_is_written() =>
         Run(async platform =>
         {
-            await platform.Api.PatchAsync(
+            await platform.Api.EditAsync(
                 new ObjectKey(ResourceType.StorageClasses, "", "standard"),
-                new JsonObject { ["allowVolumeExpansion"] = false },
-                "kubectl-edit",
-                default
+                """{"allowVolumeExpansion": false}"""
             );
 
             var outcome = Assert.IsType<Outcome.Failed>(await ApplyAsync(platform, platform.Api, Cluster("2Gi")));

@@ -169,13 +169,10 @@ public sealed class CertificateLoopTests : IAsyncLifetime
         await ReconcileAsync();
         Assert.NotNull(metrics.Get(cluster));
 
-        await _fixture.Api.PatchAsync(
+        await _fixture.Api.EditAsync(
             new ObjectKey(ClusterType, "streaming", "orders"),
-            System
-                .Text.Json.Nodes.JsonNode.Parse("""{"spec": {"listeners": [{"name": "plain", "port": 9092}]}}""")!
-                .AsObject(),
-            "kubectl",
-            default
+            """{"spec": {"listeners": [{"name": "plain", "port": 9092}]}}""",
+            "kubectl"
         );
         await WaitUntilAsync(() =>
             _worker

@@ -144,21 +144,7 @@ public sealed class CertificateReconcilerTests : IDisposable
                     return;
                 // Change each Secret just before this worker writes it. After eight conflicts, let the writes succeed.
                 if (attempts++ < 8 && await _fixture.Api.GetAsync(key, default) is { } live)
-                    await _fixture.Api.PatchAsync(
-                        live.Key,
-                        new()
-                        {
-                            ["metadata"] = new System.Text.Json.Nodes.JsonObject
-                            {
-                                ["annotations"] = new System.Text.Json.Nodes.JsonObject
-                                {
-                                    ["example.com/turn"] = $"{attempts}",
-                                },
-                            },
-                        },
-                        "kubectl",
-                        default
-                    );
+                    await _fixture.Api.AnnotateAsync(live.Key, "example.com/turn", $"{attempts}", "kubectl");
                 else if (attempts < 8)
                     await _fixture.ReconcileAsync(other);
             }));

@@ -1,11 +1,7 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Controllers.Runner;
@@ -27,22 +23,12 @@ public sealed class ClusterOutageLoopTests
                 var (platform, edited, settled) = (_fixture.Platform, World.Topic("orders"), World.Topic("invoices"));
                 await _fixture.HandleAsync(edited);
                 await _fixture.HandleAsync(settled);
-                await platform.Api.PatchAsync(
-                    edited.Manifest.Key,
-                    new() { ["spec"] = new JsonObject { ["partitions"] = 40 } },
-                    "kubectl-edit",
-                    default
-                );
+                await platform.Api.EditAsync(edited.Manifest.Key, """{"spec": {"partitions": 40} }""");
                 var outage = $$"""
-                    {"metadata": {"name": "orders", "namespace": "streaming"},
-                     "status": {"conditions": [{"type": "{{PartitionsCheck.Type}}", "status": "Unknown",
-                                                "lastTransitionTime": "2020-01-01T00:00:00Z"}]} }
+                    {"conditions": [{"type": "{{PartitionsCheck.Type}}", "status": "Unknown",
+                                     "lastTransitionTime": "2020-01-01T00:00:00Z"}]}
                     """;
-                await platform.Api.ApplyStatusAsync(
-                    Of(ResourceKinds.Clusters, outage),
-                    new ApplyOptions(MetadataKeys.StatusManager),
-                    default
-                );
+                await platform.Api.SetStatusAsync(World.Cluster().Manifest.Key, outage);
 
                 using var stop = new CancellationTokenSource();
                 var loop = new ClusterOutageLoop(worker.GetRequiredService<StatusWriter>());

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Runner;
@@ -46,12 +45,7 @@ public sealed class EvictionGuardTests
             Assert.Equal(0, await ReconcileBudgetAsync());
             Assert.Empty(await PlanDriftAsync());
 
-            await Platform.Api.PatchAsync(
-                Budget,
-                new JsonObject { ["spec"] = new JsonObject { ["maxUnavailable"] = 3 } },
-                "kubectl-patch",
-                default
-            );
+            await Platform.Api.EditAsync(Budget, """{"spec": {"maxUnavailable": 3} }""", "kubectl-patch");
 
             Assert.Equal(3, await ReconcileBudgetAsync());
             Assert.Equal(

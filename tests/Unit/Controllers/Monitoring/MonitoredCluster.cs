@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
@@ -115,13 +114,5 @@ internal sealed class MonitoredCluster
     }
 
     public Task AnnotateAsync(string annotation, string value) =>
-        Platform.Api.PatchAsync(
-            Spec().Manifest.Key,
-            new JsonObject
-            {
-                ["metadata"] = new JsonObject { ["annotations"] = new JsonObject { [annotation] = value } },
-            },
-            "kubectl-annotate",
-            default
-        );
+        Platform.Api.AnnotateAsync(Spec().Manifest.Key, annotation, value);
 }

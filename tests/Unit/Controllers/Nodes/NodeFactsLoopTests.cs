@@ -6,8 +6,6 @@ using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
@@ -54,19 +52,7 @@ public sealed class NodeFactsLoopTests
             await platform.WaitAsync(60);
             Assert.False(await HasFileAsync(platform, file));
 
-            await platform.Api.ApplyStatusAsync(
-                KubeObject.Of(
-                    live.Key.Type,
-                    JsonNode.Parse(
-                        """
-                        {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster", "metadata": {"name": "orders", "namespace": "streaming"},
-                         "status": {"quorumVersion": 1, "voters": [1000, 1001, 1002]} }
-                        """
-                    )!
-                ),
-                new ApplyOptions(MetadataKeys.StatusManager),
-                default
-            );
+            await platform.Api.SetStatusAsync(live.Key, """{"quorumVersion": 1, "voters": [1000, 1001, 1002]}""");
             await platform.WaitAsync(5);
             Assert.True(await HasFileAsync(platform, file));
 

@@ -1,8 +1,6 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
@@ -58,9 +56,8 @@ public sealed class QuorumMembershipStepTests
     public void Voters_are_added_while_the_rolling_restart_is_paused() =>
         Run(async platform =>
         {
-            await AnnotateAsync(platform, Cluster(3).Manifest.Key, MetadataKeys.Paused, "true");
-            await AnnotateAsync(
-                platform,
+            await platform.Api.AnnotateAsync(Cluster(3).Manifest.Key, MetadataKeys.Paused, "true");
+            await platform.Api.AnnotateAsync(
                 new ObjectKey(ResourceType.Pods, "streaming", "orders-controllers-0"),
                 NodeAnnotations.RestartReason,
                 "a look at the heap"
@@ -71,7 +68,7 @@ public sealed class QuorumMembershipStepTests
 
             Assert.False(change.IsCompleted);
             Assert.Equal([1000, 1001, 1002, 1003, 1004], await GetVoterIdsAsync(platform));
-            await AnnotateAsync(platform, Cluster(3).Manifest.Key, MetadataKeys.Paused, "over");
+            await platform.Api.AnnotateAsync(Cluster(3).Manifest.Key, MetadataKeys.Paused, "over");
             Assert.IsType<Outcome.Applied>(await change);
         });
 
@@ -84,16 +81,9 @@ public sealed class QuorumMembershipStepTests
         {
             var lost = (await platform.Orders.DescribeQuorumAsync(default)).Voters.Single(voter => voter.Id == 1002);
             await platform.Orders.RemoveVoterAsync("", lost.Id, lost.Directory!, direct: null, default);
-            var withStatus = Cluster(3).Manifest.ToNode();
-            withStatus["status"] = new JsonObject { ["voters"] = new JsonArray(1000, 1001) };
-            await platform.Api.ApplyStatusAsync(
-                KubeObject.Of(Cluster(3).Manifest.Key.Type, withStatus),
-                new ApplyOptions(MetadataKeys.StatusManager),
-                default
-            );
+            await platform.Api.SetStatusAsync(Cluster(3).Manifest.Key, """{"voters": [1000, 1001]}""");
             for (var ordinal = 0; ordinal < 3; ordinal++)
-                await AnnotateAsync(
-                    platform,
+                await platform.Api.AnnotateAsync(
                     new ObjectKey(ResourceType.Pods, "streaming", $"orders-controllers-{ordinal}"),
                     NodeAnnotations.RestartReason,
                     "a look at the heap"
@@ -185,22 +175,6 @@ public sealed class QuorumMembershipStepTests
             new InterceptingKubernetesApi(platform.Api, before, after),
             new InterceptingKafka(platform.Kafka, before, after),
             Cluster(controllers)
-        );
-
-    private static Task<KubeObject> AnnotateAsync(
-        SimulatedPlatform platform,
-        ObjectKey key,
-        string annotation,
-        string value
-    ) =>
-        platform.Api.PatchAsync(
-            key,
-            new JsonObject
-            {
-                ["metadata"] = new JsonObject { ["annotations"] = new JsonObject { [annotation] = value } },
-            },
-            "kubectl-annotate",
-            default
         );
 
     private static async Task<IEnumerable<int>> GetVoterIdsAsync(SimulatedPlatform platform) =>

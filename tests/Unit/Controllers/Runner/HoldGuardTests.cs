@@ -1,9 +1,6 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
@@ -52,10 +49,7 @@ public sealed class HoldGuardTests
         _fixture.Run(
             async (_, _) =>
             {
-                var json = Undo.Manifest.ToNode();
-                json["status"] = new JsonObject { ["phase"] = "Completed" };
-                var completed = KubeObject.Of(Undo.Manifest.Key.Type, json);
-                await _fixture.Platform.Api.ApplyStatusAsync(completed, new ApplyOptions("worker"), default);
+                await _fixture.Platform.Api.SetStatusAsync(Undo.Manifest.Key, """{"phase": "Completed"}""", "worker");
 
                 await _fixture.HandleAsync(World.Topic());
 

@@ -4,7 +4,6 @@ using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
@@ -67,14 +66,8 @@ public sealed class TenantGuardTests
             Assert.IsType<Outcome.Applied>(await worker.ApplyAsync(ChangeRequests.Of(user), user));
             if (isOnlyInStatus)
             {
-                await _platform.Api.ApplyStatusAsync(
-                    Of(
-                        ResourceKinds.Users,
-                        $$"""{"metadata": {"name": "{{name}}", "namespace": "shop"}, "status": {"credentials": {"userNames": ["{{name}}_alt"]} } }"""
-                    ),
-                    new ApplyOptions("kubectl"),
-                    default
-                );
+                var status = $$"""{"credentials": {"userNames": ["{{name}}_alt"]} }""";
+                await _platform.Api.SetStatusAsync(user.Manifest.Key, status, "kubectl");
             }
 
             var rotation = isOnlyInStatus ? "" : ""","rotation":{}""";
@@ -171,14 +164,7 @@ public sealed class TenantGuardTests
                 4096,
                 default
             );
-            await _platform.Api.ApplyStatusAsync(
-                Of(
-                    ResourceKinds.Users,
-                    $$"""{"metadata": {"name": "shop-web", "namespace": "shop"}, "status": {"userName": "{{nameInStatus}}"} }"""
-                ),
-                new ApplyOptions("kubectl"),
-                default
-            );
+            await _platform.Api.SetStatusAsync(Web.Manifest.Key, $$"""{"userName": "{{nameInStatus}}"}""", "kubectl");
             await ShareAsync(grant);
             await _platform.Api.DeleteConfirmedAsync(Web.Manifest.Key);
             var terminating = (await _platform.Api.GetAsync(Web.Manifest.Key, default))!;

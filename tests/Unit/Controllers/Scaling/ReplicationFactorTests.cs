@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
@@ -109,11 +108,8 @@ public sealed class ReplicationFactorTests
             var change = ApplyAsync(World.Topic(replicas: 3));
             await _platform.WaitAsync(2);
 
-            var limit = new JsonObject
-            {
-                ["spec"] = new JsonObject { ["rebalance"] = new JsonObject { ["throttleBytesPerSecond"] = "1Mi" } },
-            };
-            await _platform.Api.PatchAsync(Cluster.Manifest.Key, limit, "kubectl-edit", default);
+            var limit = """{"spec": {"rebalance": {"throttleBytesPerSecond": "1Mi"} } }""";
+            await _platform.Api.EditAsync(Cluster.Manifest.Key, limit);
             await _platform.WaitAsync(3);
 
             Assert.Equal(
@@ -232,14 +228,7 @@ public sealed class ReplicationFactorTests
         Run(async () =>
         {
             await ApplyAsync(World.Topic(replicas: 1));
-            var drain = new JsonObject
-            {
-                ["metadata"] = new JsonObject
-                {
-                    ["annotations"] = new JsonObject { [MetadataKeys.Rebalance] = "drain=3" },
-                },
-            };
-            await _platform.Api.PatchAsync(Cluster.Manifest.Key, drain, "kubectl-annotate", default);
+            await _platform.Api.AnnotateAsync(Cluster.Manifest.Key, MetadataKeys.Rebalance, "drain=3");
 
             Assert.IsType<Outcome.Applied>(
                 await ShortLivedWorker.ApplyAsync(

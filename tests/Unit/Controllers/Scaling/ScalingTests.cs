@@ -55,8 +55,8 @@ public sealed class ScalingTests
         _cluster.Run(3, async () =>
         {
             var cluster = ResourceKinds.ObjectOf(World.OrdersCluster);
-            await AnnotateAsync(cluster, MetadataKeys.Paused, "true");
-            await AnnotateAsync(
+            await _cluster.Platform.Api.AnnotateAsync(cluster, MetadataKeys.Paused, "true");
+            await _cluster.Platform.Api.AnnotateAsync(
                 new ObjectKey(ResourceType.Pods, "streaming", "orders-brokers-0"),
                 NodeAnnotations.RestartReason,
                 "a look at the heap"
@@ -69,7 +69,7 @@ public sealed class ScalingTests
             Assert.Contains((await _cluster.Platform.Orders.DescribePlacementAsync(default)).Partitions, partition =>
                 partition.Replicas.Contains(3)
             );
-            await AnnotateAsync(cluster, MetadataKeys.Paused, "over");
+            await _cluster.Platform.Api.AnnotateAsync(cluster, MetadataKeys.Paused, "over");
             Assert.IsType<Outcome.Applied>(await change);
             await _cluster.AssertSettledAsync(4);
         });
@@ -356,17 +356,6 @@ public sealed class ScalingTests
                     )
             );
         });
-
-    private Task<KubeObject> AnnotateAsync(ObjectKey key, string annotation, string value) =>
-        _cluster.Platform.Api.PatchAsync(
-            key,
-            new JsonObject
-            {
-                ["metadata"] = new JsonObject { ["annotations"] = new JsonObject { [annotation] = value } },
-            },
-            "kubectl-annotate",
-            default
-        );
 
     private void CreateTopicOn(string write, string trigger)
     {

@@ -1,11 +1,8 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
@@ -29,24 +26,12 @@ public sealed class ThrottleLoopTests
         _cluster.Run(3, async () =>
         {
             var platform = _cluster.Platform;
-            var live = (await platform.Api.GetAsync(ResourceKinds.ObjectOf(World.OrdersCluster), default))!;
-            await platform.Api.ApplyStatusAsync(
-                KubeObject.Of(
-                    live.Key.Type,
-                    new JsonObject
-                    {
-                        ["metadata"] = new JsonObject { ["name"] = live.Key.Name, ["namespace"] = live.Key.Namespace },
-                        ["status"] = new JsonObject
-                        {
-                            ["scaling"] = World.Scaling(kept: 2, all: 3),
-                            ["conditions"] = new JsonArray(
-                                new JsonObject { ["type"] = condition, ["status"] = "True" }
-                            ),
-                        },
-                    }
-                ),
-                new ApplyOptions(MetadataKeys.StatusManager),
-                default
+            await platform.Api.SetStatusAsync(
+                ResourceKinds.ObjectOf(World.OrdersCluster),
+                $$"""
+                {"scaling": {{World.Scaling(kept: 2, all: 3).ToJsonString()}},
+                 "conditions": [{"type": "{{condition}}", "status": "True"}] }
+                """
             );
             await platform.Orders.AlterBrokerConfigAsync(
                 0,

@@ -83,7 +83,7 @@ public sealed class ClusterStatusLoopTests
                 await handler.HandleAsync(Request(cluster), 1, default, default);
                 await platform.Orders.CreateTopicAsync("orders.v1", 6, 3, new Dictionary<string, string>(), default);
 
-                await RequestRebalanceAsync(platform, cluster, "drain=2");
+                await platform.Api.AnnotateAsync(cluster.Manifest.Key, MetadataKeys.Rebalance, "drain=2");
                 await handler.HandleAsync(
                     Request(cluster) with
                     {
@@ -96,7 +96,7 @@ public sealed class ClusterStatusLoopTests
                 await platform.WaitAsync(5);
                 Assert.Equal("BrokersCannotBeDrained", await GetReadyReasonAsync(platform, cluster.Manifest.Key));
 
-                await RequestRebalanceAsync(platform, cluster, null);
+                await platform.Api.AnnotateAsync(cluster.Manifest.Key, MetadataKeys.Rebalance, null);
                 await platform.WaitAsync(5);
                 Assert.Equal("AllNodesReady", await GetReadyReasonAsync(platform, cluster.Manifest.Key));
             }
@@ -280,24 +280,6 @@ public sealed class ClusterStatusLoopTests
 
     private static PlatformEvent.ChangeRequested Request(DesiredResource cluster) =>
         ChangeRequests.Of(cluster, "change-1", ChangeOperation.Create);
-
-    private static Task<KubeObject> RequestRebalanceAsync(
-        SimulatedPlatform platform,
-        DesiredResource cluster,
-        string? request
-    ) =>
-        platform.Api.PatchAsync(
-            cluster.Manifest.Key,
-            new JsonObject
-            {
-                ["metadata"] = new JsonObject
-                {
-                    ["annotations"] = new JsonObject { [MetadataKeys.Rebalance] = request },
-                },
-            },
-            "kubectl-annotate",
-            default
-        );
 
     /// <summary>Runs the test while the loop is running.</summary>
     /// <param name="configure">Registers services that replace the default ones.</param>

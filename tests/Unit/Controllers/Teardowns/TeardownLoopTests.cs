@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Clusters.Teardowns;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
@@ -140,12 +139,7 @@ public sealed class TeardownLoopTests
     public void Protected_cluster_deleted_without_the_webhook_keeps_running_until_protection_is_disabled() =>
         Run(async platform =>
         {
-            await platform.Api.PatchAsync(
-                Key,
-                new JsonObject { ["spec"] = new JsonObject { ["deletionProtection"] = true } },
-                "kubectl-edit",
-                default
-            );
+            await platform.Api.EditAsync(Key, """{"spec": {"deletionProtection": true} }""");
             await using var worker = new RunningWorker(platform, platform.Api);
             await platform.Api.DeleteAsync(Key, null, default);
             await platform.WaitAsync(60);
@@ -154,12 +148,7 @@ public sealed class TeardownLoopTests
             Assert.Contains("kubectl patch", await GetStatusMessageAsync(platform));
             Assert.Equal(["ObjectsWritten", "DeletionProtected"], await GetEventReasonsAsync(platform));
 
-            await platform.Api.PatchAsync(
-                Key,
-                new JsonObject { ["spec"] = new JsonObject { ["deletionProtection"] = false } },
-                "kubectl-edit",
-                default
-            );
+            await platform.Api.EditAsync(Key, """{"spec": {"deletionProtection": false} }""");
             await platform.WaitAsync(20);
             await AssertDeletedAsync(platform);
         });
@@ -168,17 +157,9 @@ public sealed class TeardownLoopTests
     public void Deletion_blocked_by_another_finalizer_fails_and_names_the_finalizer() =>
         Run(async platform =>
         {
-            await platform.Api.PatchAsync(
+            await platform.Api.EditAsync(
                 Key,
-                new JsonObject
-                {
-                    ["metadata"] = new JsonObject
-                    {
-                        ["finalizers"] = new JsonArray(MetadataKeys.TeardownFinalizer, "backup.example.com/copy"),
-                    },
-                },
-                "kubectl-edit",
-                default
+                $$"""{"metadata": {"finalizers": ["{{MetadataKeys.TeardownFinalizer}}", "backup.example.com/copy"]} }"""
             );
             await using var worker = new RunningWorker(platform, platform.Api);
 
@@ -192,15 +173,7 @@ public sealed class TeardownLoopTests
     public void Deletion_of_an_unreadable_cluster_fails_without_blocking_its_event_partition() =>
         Run(async platform =>
         {
-            await platform.Api.PatchAsync(
-                Key,
-                new JsonObject
-                {
-                    ["spec"] = new JsonObject { ["config"] = new JsonObject { ["x"] = new JsonObject() } },
-                },
-                "kubectl-edit",
-                default
-            );
+            await platform.Api.EditAsync(Key, """{"spec": {"config": {"x": {} } } }""");
             await using var worker = new RunningWorker(platform, platform.Api);
 
             var outcome = Assert.IsType<Outcome.Failed>(await DeleteAsync(platform, worker));

@@ -1,10 +1,6 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
@@ -78,20 +74,7 @@ public sealed class FinalizeProtocolStepTests
         Assert.IsType<Outcome.Applied>(await ShortLivedWorker.ApplyAsync(platform, Cluster, change));
 
     private static Task<KubeObject> SetReportedProtocolAsync(SimulatedPlatform platform, string protocol) =>
-        platform.Api.ApplyStatusAsync(
-            KubeObject.Of(
-                Cluster.Manifest.Key.Type,
-                new JsonObject
-                {
-                    ["apiVersion"] = ResourceKinds.ApiVersion,
-                    ["kind"] = KafkaCluster.KindName,
-                    ["metadata"] = new JsonObject { ["name"] = "orders", ["namespace"] = "streaming" },
-                    ["status"] = new JsonObject { ["metadataVersion"] = protocol },
-                }
-            ),
-            new ApplyOptions(MetadataKeys.StatusManager),
-            default
-        );
+        platform.Api.SetStatusAsync(Cluster.Manifest.Key, $$"""{"metadataVersion": "{{protocol}}"}""");
 
     private static async Task<string> GetServerPropertiesAsync(SimulatedPlatform platform) =>
         (

@@ -76,13 +76,9 @@ internal sealed class UserFixture
 
     /// <summary>Sets the bootstrap address in the cluster's status.</summary>
     public Task SetBootstrapAddressAsync(string bootstrap) =>
-        _platform.Api.ApplyStatusAsync(
-            Of(
-                Clusters,
-                $$"""{"metadata": {"name": "orders", "namespace": "streaming"}, "status": {"listeners": [{"name": "login", "bootstrapServers": "{{bootstrap}}"}] } }"""
-            ),
-            new ApplyOptions(MetadataKeys.StatusManager),
-            default
+        _platform.Api.SetStatusAsync(
+            World.Cluster().Manifest.Key,
+            $$"""{"listeners": [{"name": "login", "bootstrapServers": "{{bootstrap}}"}] }"""
         );
 
     public async Task StopBrokersAsync()
