@@ -26,21 +26,8 @@ public sealed class AutomaticActionMetricTests : ResourceConsole
         var meters = services.GetRequiredService<IMeterFactory>();
         var none = ImmutableSortedDictionary<string, double>.Empty;
         new HealthMetrics(meters, Host.Caches).Set(Orders, new HealthMeasurements(3, 0, null, none, none, none), []);
-        List<string> series = [];
-        using var listener = new MeterListener();
-        listener.InstrumentPublished = (instrument, _) =>
-        {
-            if (instrument.Meter.Scope == meters && instrument.Name == "gitopskafka.cluster.automatic_action")
-                listener.EnableMeasurementEvents(instrument);
-        };
-        listener.SetMeasurementEventCallback<double>(
-            (_, value, labels, _) =>
-                series.Add($"{string.Join(' ', labels.ToArray().Select(label => label.Value))} {value}")
-        );
-        listener.Start();
+        var series = MetricRecorder.ReadGauge(meters, "gitopskafka.cluster.automatic_action");
 
-        listener.RecordObservableInstruments();
-
-        Assert.Equal(["streaming orders SelfHealing Waiting 1"], series);
+        Assert.Equal(["streaming orders SelfHealing Waiting 1"], series.Select(one => $"{one.Labels} {one.Value}"));
     }
 }

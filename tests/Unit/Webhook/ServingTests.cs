@@ -309,28 +309,9 @@ public sealed class ServingTests
     {
         await using var server = await WebhookServer.StartAsync();
         using var client = server.Client();
-        var measurements = new List<string>();
-        using var listener = new MeterListener
-        {
-            InstrumentPublished = (instrument, self) =>
-            {
-                if (
-                    instrument.Meter.Name == AdmissionMetrics.MeterName
-                    && instrument.Meter.Scope == server.Services.GetRequiredService<IMeterFactory>()
-                )
-                    self.EnableMeasurementEvents(instrument);
-            },
-        };
-        listener.SetMeasurementEventCallback<long>(
-            (instrument, value, tags, _) =>
-            {
-                lock (measurements)
-                    measurements.Add(
-                        $"{instrument.Name} {string.Join(' ', tags.ToArray().Select(tag => $"{tag.Key}={tag.Value}"))}"
-                    );
-            }
+        using var recorder = new MetricRecorder(server.Services.GetRequiredService<IMeterFactory>(), instrument =>
+            instrument is Counter<long> && instrument.Meter.Name == AdmissionMetrics.MeterName
         );
-        listener.Start();
 
         await server.PostAsync(client, Reviews.Create(Reviews.Orders.Replace(":12", ":0")));
 
@@ -340,7 +321,9 @@ public sealed class ServingTests
                     + "webhook=validate",
                 "gitopskafka.webhook.violations rule=KT-07 severity=deny",
             ],
-            measurements
+            recorder.Measurements.Select(count =>
+                $"{count.Instrument.Name} {string.Join(' ', count.Tags.Select(tag => $"{tag.Key}={tag.Value}"))}"
+            )
         );
     }
 

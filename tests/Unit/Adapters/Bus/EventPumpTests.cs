@@ -125,18 +125,6 @@ public sealed class EventPumpTests(MockBusFixture bus) : IClassFixture<MockBusFi
 
     public void Dispose() => _spool.Dispose();
 
-    private static int ReadOpenEventsGauge(IMeterFactory meters)
-    {
-        var count = 0;
-        using var listener = new MeterListener();
-        listener.InstrumentPublished = (instrument, listening) =>
-        {
-            if (instrument.Name == "gitopskafka.bus.open" && instrument.Meter.Scope == meters)
-                listening.EnableMeasurementEvents(instrument);
-        };
-        listener.SetMeasurementEventCallback<int>((_, value, _, _) => count = value);
-        listener.Start();
-        listener.RecordObservableInstruments();
-        return count;
-    }
+    private static int ReadOpenEventsGauge(IMeterFactory meters) =>
+        (int)(MetricRecorder.ReadGauge(meters, "gitopskafka.bus.open").LastOrDefault()?.Value ?? 0);
 }

@@ -11,26 +11,19 @@ public sealed class LoopSupervisorTests : IDisposable
     private readonly FakeTimeProvider _clock = new();
     private readonly MemoryLog<LoopSupervisor> _log = new();
     private readonly ServiceProvider _services = new ServiceCollection().AddMetrics().BuildServiceProvider();
-    private readonly MeterListener _listener = new();
+    private readonly MetricRecorder _metrics;
     private readonly LoopSupervisor _supervisor;
-    private long _failureCount;
 
     public LoopSupervisorTests()
     {
         var meters = _services.GetRequiredService<IMeterFactory>();
-        _listener.InstrumentPublished = (instrument, listener) =>
-        {
-            if (instrument.Meter.Scope == meters)
-                listener.EnableMeasurementEvents(instrument);
-        };
-        _listener.SetMeasurementEventCallback<long>((_, count, _, _) => _failureCount += count);
-        _listener.Start();
+        _metrics = new MetricRecorder(meters);
         _supervisor = new LoopSupervisor(meters, _clock, _log);
     }
 
     public void Dispose()
     {
-        _listener.Dispose();
+        _metrics.Dispose();
         _services.Dispose();
     }
 
@@ -48,7 +41,7 @@ public sealed class LoopSupervisorTests : IDisposable
         await stop.CancelAsync();
         await running;
 
-        Assert.Equal((2, 1L), (runs, _failureCount));
+        Assert.Equal((2, 1.0), (runs, _metrics.Total));
         Assert.Contains("QuorumLoop failed unexpectedly", Assert.Single(_log.Lines), StringComparison.Ordinal);
 
         async Task RunAsync(CancellationToken cancellationToken)
@@ -73,7 +66,7 @@ public sealed class LoopSupervisorTests : IDisposable
         _clock.Advance(TimeSpan.FromHours(1));
         ReportFailure("the spool is full");
         Assert.Equal(3, _log.Lines.Count);
-        Assert.Equal(4, _failureCount);
+        Assert.Equal(4, _metrics.Total);
     }
 
     private void ReportFailure(string reason) =>

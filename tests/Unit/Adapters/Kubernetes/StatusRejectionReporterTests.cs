@@ -22,23 +22,16 @@ public sealed class StatusRejectionReporterTests : IDisposable
     );
 
     private readonly ServiceProvider _services = new ServiceCollection().AddMetrics().BuildServiceProvider();
-    private readonly MeterListener _listener = new();
+    private readonly MetricRecorder _metrics;
     private readonly FakeTimeProvider _time = new();
     private readonly MemoryLog<StatusRejectionReporter> _log = new();
     private readonly RejectingKubernetes _server = new();
     private readonly IKubernetesApi _api;
-    private long _counted;
 
     public StatusRejectionReporterTests()
     {
         var meters = _services.GetRequiredService<IMeterFactory>();
-        _listener.InstrumentPublished = (instrument, listener) =>
-        {
-            if (ReferenceEquals(instrument.Meter.Scope, meters))
-                listener.EnableMeasurementEvents(instrument);
-        };
-        _listener.SetMeasurementEventCallback<long>((_, value, _, _) => _counted += value);
-        _listener.Start();
+        _metrics = new MetricRecorder(meters);
         var author = new KubernetesEventAuthor("reconciler", "reconciler-0");
         _api = new StatusRejectionReporter(author, meters, _time, _log).Observe(_server);
     }
@@ -55,7 +48,7 @@ public sealed class StatusRejectionReporterTests : IDisposable
         for (var attempt = 0; attempt < 3; attempt++)
             await FailAsync(status);
 
-        Assert.Equal((counted, reported, reported), ((int)_counted, _log.Lines.Count, _server.Events.Count));
+        Assert.Equal((counted, reported, reported), ((int)_metrics.Total, _log.Lines.Count, _server.Events.Count));
     }
 
     [Fact]
@@ -84,7 +77,7 @@ public sealed class StatusRejectionReporterTests : IDisposable
         await Assert.ThrowsAsync<KubernetesApiException>(() => _api.ApplyAsync(Source, asWorker, default));
         await Assert.ThrowsAsync<KubernetesApiException>(() => _api.ApplyAsync(Source, AsStatusWriter, default));
 
-        Assert.Equal(1, _counted);
+        Assert.Equal(1, _metrics.Total);
         Assert.Equal("uid-1", Assert.Single(_server.Events).At("involvedObject", "uid")?.GetString());
     }
 
@@ -95,7 +88,7 @@ public sealed class StatusRejectionReporterTests : IDisposable
 
         await FailAsync(HttpStatusCode.InternalServerError);
 
-        Assert.Equal((0L, 0), (_counted, _server.Events.Count));
+        Assert.Equal((0.0, 0), (_metrics.Total, _server.Events.Count));
     }
 
     [Fact]
@@ -116,12 +109,12 @@ public sealed class StatusRejectionReporterTests : IDisposable
         }
 
         Assert.Equal([10, 15], events);
-        Assert.Equal(30, _counted);
+        Assert.Equal(30, _metrics.Total);
     }
 
     public void Dispose()
     {
-        _listener.Dispose();
+        _metrics.Dispose();
         _services.Dispose();
     }
 

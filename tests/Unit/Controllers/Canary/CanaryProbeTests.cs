@@ -139,7 +139,7 @@ public sealed class CanaryProbeTests : ICanaryClient, IProbeSink
     private List<ProbeResult> Probe()
     {
         var meters = _services.GetRequiredService<IMeterFactory>();
-        using var listener = Listen(meters.Create(CanaryMetrics.Name));
+        using var recorder = new MetricRecorder(meters);
         using var reporter = new CanaryReporter(Orders, [this], new CanaryMetrics(meters), _clock, NullLogger.Instance);
         var results = new SimulationLoop(_clock, SimulationLimits.Strict).Run(async () =>
         {
@@ -157,29 +157,12 @@ public sealed class CanaryProbeTests : ICanaryClient, IProbeSink
             reporter.ReportCoverage(metadata.Current);
             return _results;
         });
-        listener.RecordObservableInstruments();
-        return results;
-    }
-
-    private MeterListener Listen(Meter meter)
-    {
-        var listener = new MeterListener();
-        listener.InstrumentPublished = (instrument, _) =>
+        foreach (var measurement in recorder.Collect())
         {
-            if (instrument.Meter == meter)
-                listener.EnableMeasurementEvents(instrument);
-        };
-        listener.SetMeasurementEventCallback<int>((instrument, value, tags, _) => Add(instrument, value, tags));
-        listener.SetMeasurementEventCallback<long>((instrument, value, tags, _) => Add(instrument, value, tags));
-        listener.SetMeasurementEventCallback<double>((instrument, value, tags, _) => Add(instrument, value, tags));
-        listener.Start();
-        return listener;
-    }
+            var series = $"{measurement.Instrument.Name["gitopskafka.canary.".Length..]} {measurement.Labels}";
+            _metrics[series] = _metrics.GetValueOrDefault(series) + measurement.Value;
+        }
 
-    private void Add(Instrument instrument, double value, ReadOnlySpan<KeyValuePair<string, object?>> tags)
-    {
-        var labels = string.Join(' ', tags.ToArray().Select(tag => tag.Value));
-        var series = $"{instrument.Name["gitopskafka.canary.".Length..]} {labels}";
-        _metrics[series] = _metrics.GetValueOrDefault(series) + value;
+        return results;
     }
 }

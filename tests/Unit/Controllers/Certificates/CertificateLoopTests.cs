@@ -134,26 +134,16 @@ public sealed class CertificateLoopTests : IAsyncLifetime
     [Fact]
     public async Task Expiry_metric_reports_the_remaining_seconds()
     {
-        var measured = new Dictionary<string, double>();
-        var meters = _worker.GetRequiredService<IMeterFactory>();
-        using var listener = new MeterListener();
-        listener.InstrumentPublished = (instrument, meterListener) =>
-        {
-            if (instrument is { Name: "gitopskafka.certificate.expiry", Unit: "s" } && instrument.Meter.Scope == meters)
-                meterListener.EnableMeasurementEvents(instrument);
-        };
-        listener.SetMeasurementEventCallback<double>(
-            (instrument, value, tags, _) =>
-            {
-                if (tags.Contains(new("cluster", "orders")))
-                    measured[$"{tags[2].Value}"] = value;
-            }
+        using var recorder = new MetricRecorder(_worker.GetRequiredService<IMeterFactory>(), instrument =>
+            instrument is { Name: "gitopskafka.certificate.expiry", Unit: "s" }
         );
-        listener.Start();
         await ReconcileAsync();
         _fixture.Clock.Advance(TimeSpan.FromDays(1));
 
-        listener.RecordObservableInstruments();
+        var measured = recorder
+            .Collect()
+            .Where(series => series.Tags.Contains(new("cluster", "orders")))
+            .ToDictionary(series => $"{series.Tags[2].Value}", series => series.Value);
 
         Assert.Equal(TimeSpan.FromDays(364).TotalSeconds, measured["orders-brokers-0"]);
         Assert.Equal(

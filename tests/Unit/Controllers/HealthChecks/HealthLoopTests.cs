@@ -292,24 +292,11 @@ public sealed class HealthLoopTests
             .Order(StringComparer.Ordinal);
 
     /// <summary>Returns the measurements of a metric, keyed by their label values except the namespace.</summary>
-    private static Dictionary<string, double> ReadMetric(IServiceProvider worker, string name)
-    {
-        var meter = worker.GetRequiredService<IMeterFactory>().Create(HealthMetrics.Name);
-        var measured = new Dictionary<string, double>();
-        using var listener = new MeterListener();
-        listener.InstrumentPublished = (instrument, meterListener) =>
-        {
-            if (instrument.Name == name && ReferenceEquals(instrument.Meter, meter))
-                meterListener.EnableMeasurementEvents(instrument);
-        };
-        listener.SetMeasurementEventCallback<double>(
-            (_, value, tags, _) =>
-                measured[
-                    string.Join(' ', tags.ToArray().Where(tag => tag.Key != "namespace").Select(tag => tag.Value))
-                ] = value
-        );
-        listener.Start();
-        listener.RecordObservableInstruments();
-        return measured;
-    }
+    private static Dictionary<string, double> ReadMetric(IServiceProvider worker, string name) =>
+        MetricRecorder
+            .ReadGauge(worker.GetRequiredService<IMeterFactory>(), name)
+            .ToDictionary(
+                series => string.Join(' ', series.Tags.Where(tag => tag.Key != "namespace").Select(tag => tag.Value)),
+                series => series.Value
+            );
 }

@@ -24,7 +24,6 @@ internal sealed class MonitoringWorker : IAsyncDisposable
     private readonly ServiceProvider _services;
     private readonly ChangeHandler _handler;
     private readonly CancellationTokenSource _stop = new();
-    private readonly Meter _meter;
     private readonly Task _loops;
     private bool _isDisposed;
 
@@ -47,7 +46,6 @@ internal sealed class MonitoringWorker : IAsyncDisposable
             .AddSingleton<IEventPublisher>(cluster.Bus)
             .BuildServiceProvider();
         _handler = _services.GetRequiredService<ChangeHandler>();
-        _meter = _services.GetRequiredService<IMeterFactory>().Create(SlaMetrics.Name);
         Sink = _services.GetRequiredService<IProbeSink>();
         _loops = Task.WhenAll(
             caches.RunAsync(_stop.Token),
@@ -92,20 +90,15 @@ internal sealed class MonitoringWorker : IAsyncDisposable
     /// </summary>
     public Dictionary<string, double> ReadMetrics()
     {
-        var measured = new Dictionary<string, double>();
-        using var listener = new MeterListener();
-        listener.InstrumentPublished = (instrument, meterListener) =>
-        {
-            if (ReferenceEquals(instrument.Meter, _meter))
-                meterListener.EnableMeasurementEvents(instrument);
-        };
-        listener.SetMeasurementEventCallback<double>(
-            (instrument, value, tags, _) =>
-                measured[instrument.Name + string.Concat(tags[2..].ToArray().Select(tag => $" {tag.Value}"))] = value
+        using var recorder = new MetricRecorder(_services.GetRequiredService<IMeterFactory>(), instrument =>
+            instrument.Meter.Name == SlaMetrics.Name
         );
-        listener.Start();
-        listener.RecordObservableInstruments();
-        return measured;
+        return recorder
+            .Collect()
+            .ToDictionary(
+                series => series.Instrument.Name + string.Concat(series.Tags.Skip(2).Select(tag => $" {tag.Value}")),
+                series => series.Value
+            );
     }
 
     /// <summary>Stops the worker as SIGTERM does.</summary>

@@ -106,17 +106,8 @@ internal sealed class QueueFixture(LoopSettings settings) : ControlLoop
 
     public double Measure(string instrumentName)
     {
-        var (meters, values) = (_services!.GetRequiredService<IMeterFactory>(), new List<double>());
-        using var listener = new MeterListener();
-        listener.InstrumentPublished = (instrument, self) =>
-        {
-            if (instrument.Meter.Scope == meters && instrument.Name == $"gitopskafka.workqueue.{instrumentName}")
-                self.EnableMeasurementEvents(instrument);
-        };
-        listener.SetMeasurementEventCallback<double>((_, value, _, _) => values.Add(value));
-        listener.Start();
-        listener.RecordObservableInstruments();
-        return Assert.Single(values);
+        var meters = _services!.GetRequiredService<IMeterFactory>();
+        return Assert.Single(MetricRecorder.ReadGauge(meters, $"gitopskafka.workqueue.{instrumentName}")).Value;
     }
 
     private string Describe(WorkItem item) => $"{item.Live.Key.Name}@{(int)Platform.Clock.Elapsed.TotalSeconds}";
