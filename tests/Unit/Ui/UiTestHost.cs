@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -11,6 +10,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Ui;
 using GitOpsKafka.Ui.Views;
 using Microsoft.AspNetCore.Builder;
@@ -30,7 +30,7 @@ internal sealed class UiTestHost : IAsyncDisposable
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(60);
 
     private readonly CancellationTokenSource _stop = new();
-    private readonly FailureLog _failures = new();
+    private readonly MemoryLog<UiTestHost> _failures = new();
     private readonly WebApplication _app;
     private readonly Task _watching;
 
@@ -40,7 +40,7 @@ internal sealed class UiTestHost : IAsyncDisposable
         Kafka = new SimulatedKafka(Kubernetes, Time, TimeSpan.Zero);
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseTestServer();
-        builder.Logging.AddProvider(_failures);
+        builder.Logging.SetMinimumLevel(LogLevel.Error).AddProvider(new SingleLoggerProvider(_failures));
         builder
             .Services.AddSingleton<TimeProvider>(Time)
             .AddSingleton<IViewerResolver>(_ => new Resolver(this))
@@ -114,7 +114,8 @@ internal sealed class UiTestHost : IAsyncDisposable
     public async Task<string> GetTextAsync(string url, HttpStatusCode expected = HttpStatusCode.OK)
     {
         using var response = await Client.GetAsync(new Uri(url, UriKind.Relative), _stop.Token);
-        Assert.True(response.StatusCode == expected, $"GET {url} returned {response.StatusCode}\n{_failures}");
+        var failures = string.Join('\n', _failures.Lines);
+        Assert.True(response.StatusCode == expected, $"GET {url} returned {response.StatusCode}\n{failures}");
         return await response.Content.ReadAsStringAsync(_stop.Token);
     }
 
@@ -132,39 +133,10 @@ internal sealed class UiTestHost : IAsyncDisposable
         await _watching;
         await _app.DisposeAsync();
         _stop.Dispose();
-        _failures.Dispose();
     }
 
     private sealed class Resolver(UiTestHost host) : IViewerResolver
     {
         public ValueTask<Viewer?> ResolveAsync(HttpContext context) => ValueTask.FromResult(host.Viewer);
-    }
-
-    private sealed class FailureLog : ILoggerProvider, ILogger
-    {
-        private readonly ConcurrentQueue<Exception> _exceptions = new();
-
-        public ILogger CreateLogger(string categoryName) => this;
-
-        public IDisposable? BeginScope<TState>(TState state)
-            where TState : notnull => null;
-
-        public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Error;
-
-        public void Log<TState>(
-            LogLevel logLevel,
-            EventId eventId,
-            TState state,
-            Exception? exception,
-            Func<TState, Exception?, string> formatter
-        )
-        {
-            if (exception is not null)
-                _exceptions.Enqueue(exception);
-        }
-
-        public void Dispose() { }
-
-        public override string ToString() => string.Join('\n', _exceptions);
     }
 }

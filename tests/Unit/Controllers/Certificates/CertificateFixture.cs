@@ -15,6 +15,7 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Tests.Support.Workers;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -48,7 +49,7 @@ internal sealed class CertificateFixture : IKafkaAdminProvider, ITlsProbe, IEven
     /// <summary>The ids of the brokers that do not respond to a reload request.</summary>
     public HashSet<int> UnresponsiveBrokers { get; } = [];
 
-    public List<string> Logs { get; } = [];
+    public MemoryLog<CertificateFixture> Log { get; } = new();
 
     /// <summary>The events that the workers published to the audit log.</summary>
     public List<PlatformEvent> PublishedEvents { get; } = [];
@@ -86,7 +87,7 @@ internal sealed class CertificateFixture : IKafkaAdminProvider, ITlsProbe, IEven
     public ServiceProvider CreateWorker(IKubernetesApi? api = null)
     {
         var worker = new ServiceCollection()
-            .AddLogging(logging => logging.SetMinimumLevel(LogLevel.Trace).AddProvider(new ListLoggerProvider(Logs)))
+            .AddLogging(logging => logging.SetMinimumLevel(LogLevel.Trace).AddProvider(new SingleLoggerProvider(Log)))
             .AddMetrics()
             .AddSingleton<TimeProvider>(Clock)
             .AddSingleton(api ?? Api)

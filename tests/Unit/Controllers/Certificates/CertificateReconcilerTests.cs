@@ -214,8 +214,8 @@ public sealed class CertificateReconcilerTests : IDisposable
             await _fixture.ReadSecretTextAsync("orders-clients-ca-key", "ca.key"),
             await _fixture.ReadSecretTextAsync("orders-brokers-certs", "orders-brokers-0.pem"),
         ];
-        var output = string.Join('\n', [.. _fixture.Logs, .. await _fixture.GetKubernetesEventsAsync()]);
-        Assert.NotEmpty(_fixture.Logs);
+        var output = string.Join('\n', [.. _fixture.Log.Lines, .. await _fixture.GetKubernetesEventsAsync()]);
+        Assert.NotEmpty(_fixture.Log.Lines);
         foreach (
             var line in keys.SelectMany(key => key.Split("-----END PRIVATE KEY-----")[0].Split('\n'))
                 .Where(line => line.Length > 20)

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Ports;
@@ -6,6 +5,7 @@ using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Consoles;
+using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Ui.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
@@ -29,7 +29,7 @@ internal sealed class HostedConsole : IAsyncDisposable
 
     private readonly TempFolder _folder = new("console");
     private readonly List<ConsoleReplica> _replicas = [];
-    private readonly ConcurrentQueue<string> _log = new();
+    private readonly MemoryLog<HostedConsole> _log = new();
 
     private HostedConsole(FakeTimeProvider time, OidcIssuer issuer)
     {
@@ -59,7 +59,7 @@ internal sealed class HostedConsole : IAsyncDisposable
     public string SessionKeyFile => _folder.File("session-key");
 
     /// <summary>Everything that was logged at any level, with the exceptions.</summary>
-    public string Log => string.Join('\n', _log);
+    public string Log => string.Join('\n', _log.Lines);
 
     /// <summary>Adds routes to the replicas that start afterward.</summary>
     public Action<WebApplication>? MapMore { get; set; }
@@ -109,7 +109,7 @@ internal sealed class HostedConsole : IAsyncDisposable
         ];
         var application = ConsoleHost.Create(arguments, builder =>
         {
-            builder.Logging.ClearProviders().AddProvider(new QueueLog(_log));
+            builder.Logging.ClearProviders().AddProvider(new SingleLoggerProvider(_log));
             builder
                 .Services.AddSingleton<TimeProvider>(Time)
                 .AddSingleton<IKubernetesApi>(Kubernetes)
@@ -144,25 +144,5 @@ internal sealed class HostedConsole : IAsyncDisposable
             await replica.DisposeAsync();
         await Issuer.DisposeAsync();
         _folder.Dispose();
-    }
-
-    private sealed class QueueLog(ConcurrentQueue<string> lines) : ILoggerProvider, ILogger
-    {
-        public ILogger CreateLogger(string categoryName) => this;
-
-        public IDisposable? BeginScope<TState>(TState state)
-            where TState : notnull => null;
-
-        public bool IsEnabled(LogLevel logLevel) => true;
-
-        public void Log<TState>(
-            LogLevel logLevel,
-            EventId eventId,
-            TState state,
-            Exception? exception,
-            Func<TState, Exception?, string> formatter
-        ) => lines.Enqueue($"{logLevel}: {formatter(state, exception)} {exception}");
-
-        public void Dispose() { }
     }
 }
