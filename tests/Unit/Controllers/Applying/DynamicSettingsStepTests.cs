@@ -2,7 +2,6 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
@@ -112,7 +111,7 @@ public sealed class DynamicSettingsStepTests
             await _fixture.ApplyAsync(Cluster(2));
 
             var failed = Assert.IsType<Outcome.Failed>(
-                await _fixture.ApplyAsync(Cluster(1), kafka: new HealthUnavailableKafka(_fixture.Platform.Kafka))
+                await _fixture.ApplyAsync(Cluster(1), kafka: HealthUnavailableKafka())
             );
 
             Assert.Equal(
@@ -130,20 +129,10 @@ public sealed class DynamicSettingsStepTests
         RollingRestartFixture.Cluster("good", config: $$"""{"min.insync.replicas": {{minIsr}} }""");
 
     /// <summary>Wraps Kafka clusters so that every health query fails.</summary>
-    private sealed class HealthUnavailableKafka(IKafkaAdminProvider inner) : IKafkaAdminProvider
-    {
-        public IKafkaAdmin For(ResourceKey cluster) => new Admin(inner.For(cluster));
-
-        private sealed class Admin(IKafkaAdmin inner) : DelegatingKafkaAdmin
-        {
-            protected override Task<T> CallAsync<T>(
-                KafkaCall call,
-                Func<IKafkaAdmin, Task<T>> invoke,
-                CancellationToken cancellationToken
-            ) =>
-                call.Operation == nameof(IKafkaAdmin.DescribeHealthAsync)
-                    ? Task.FromException<T>(new ServerApiException(isRejection: false, "broker 0 did not answer"))
-                    : invoke(inner);
-        }
-    }
+    private FailingKafka HealthUnavailableKafka() =>
+        new(_fixture.Platform.Kafka, call =>
+            call.Operation == nameof(IKafkaAdmin.DescribeHealthAsync)
+                ? new ServerApiException(isRejection: false, "broker 0 did not answer")
+                : null
+        );
 }

@@ -4,8 +4,6 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
@@ -67,7 +65,7 @@ public sealed class PendingSettingsTests
         var outcome = await ShortLivedWorker.ApplyAsync(
             _platform,
             _platform.Api,
-            new UnreachableKafka(),
+            new FailingKafka(_platform.Kafka, _ => new ServerApiException(isRejection: false, "timed out")),
             desired,
             change
         );
@@ -97,15 +95,4 @@ public sealed class PendingSettingsTests
 
     private static DesiredResource Cluster(int backoff) =>
         RollingRestartFixture.Cluster("good", config: $$"""{"{{Backoff}}": {{backoff}} }""");
-
-    private sealed class UnreachableKafka : DelegatingKafkaAdmin, IKafkaAdminProvider
-    {
-        public IKafkaAdmin For(ResourceKey cluster) => this;
-
-        protected override Task<T> CallAsync<T>(
-            KafkaCall call,
-            Func<IKafkaAdmin, Task<T>> invoke,
-            CancellationToken cancellationToken
-        ) => Task.FromException<T>(new ServerApiException(isRejection: false, "timed out"));
-    }
 }

@@ -5,7 +5,6 @@ using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
@@ -192,28 +191,12 @@ public sealed class SettingValidationStepTests
         return string.Concat(data.EnumerateObject().Select(file => $"{file.Name}: {file.Value}").Order());
     }
 
+    /// <summary>Returns a Kafka that fails requests to validate or to alter the configuration.</summary>
     private FailingKafka Failing(ServerApiException? validate = null, ServerApiException? alter = null) =>
-        new(_fixture.Platform.Orders, validate, alter);
-
-    /// <summary>A Kafka that fails requests to validate or to alter the configuration.</summary>
-    private sealed class FailingKafka(IKafkaAdmin inner, ServerApiException? validate, ServerApiException? alter)
-        : DelegatingKafkaAdmin,
-            IKafkaAdminProvider
-    {
-        public IKafkaAdmin For(ResourceKey cluster) => this;
-
-        protected override Task<T> CallAsync<T>(
-            KafkaCall call,
-            Func<IKafkaAdmin, Task<T>> invoke,
-            CancellationToken cancellationToken
-        ) =>
-            call.Operation switch
+        new(_fixture.Platform.Kafka, call => call.Operation switch
             {
-                nameof(IKafkaAdmin.ValidateBrokerConfigAsync) when validate is not null => Task.FromException<T>(
-                    validate
-                ),
-                "alter-settings" when alter is not null => Task.FromException<T>(alter),
-                _ => invoke(inner),
-            };
-    }
+                nameof(IKafkaAdmin.ValidateBrokerConfigAsync) => validate,
+                "alter-settings" => alter,
+                _ => null,
+            });
 }
