@@ -14,5 +14,23 @@ internal sealed class TemporaryFolder : IDisposable
 
     public string Folder(string name) => Directory.CreateDirectory(System.IO.Path.Combine(Path, name)).FullName;
 
+    /// <summary>Returns a copy of the files, except lock files, that a crash at this moment would leave on disk.</summary>
+    public TemporaryFolder Snapshot()
+    {
+        var copy = new TemporaryFolder();
+        foreach (
+            var file in Directory.EnumerateFiles(Path).Where(file => !file.EndsWith("lock", StringComparison.Ordinal))
+        )
+        {
+            using var source = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+            using var target = System.IO.File.Create(
+                System.IO.Path.Combine(copy.Path, System.IO.Path.GetFileName(file))
+            );
+            source.CopyTo(target);
+        }
+
+        return copy;
+    }
+
     public void Dispose() => Directory.Delete(Path, recursive: true);
 }

@@ -22,7 +22,7 @@ public sealed class BusConnectionTests(MockBusFixture bus) : IClassFixture<MockB
     private static readonly CancellationToken None = CancellationToken.None;
 
     private readonly BusConnection _connection = new(SampleEventCluster.Default);
-    private readonly TempFolder _spool = new();
+    private readonly TemporaryFolder _spool = new();
 
     public void Dispose() => _spool.Dispose();
 

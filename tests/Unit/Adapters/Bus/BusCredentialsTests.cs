@@ -8,7 +8,7 @@ namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
 
 public sealed class BusCredentialsTests : IDisposable
 {
-    private readonly TempFolder _folder = new();
+    private readonly TemporaryFolder _folder = new();
     private readonly ConfigurationManager _configuration = new();
     private readonly FakeTimeProvider _time = new();
 

@@ -43,7 +43,7 @@ public sealed class BusOptionsTests
     [Fact]
     public void Publisher_and_pump_are_registered_independently()
     {
-        using var folder = new TempFolder();
+        using var folder = new TemporaryFolder();
         var section = Section(("BootstrapServers", "127.0.0.1:1"), ("SpoolDirectory", folder.Path));
         using var publisherServices = new ServiceCollection()
             .AddLogging()

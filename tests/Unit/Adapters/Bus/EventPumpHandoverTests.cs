@@ -10,7 +10,7 @@ public sealed class EventPumpHandoverTests(MockBusFixture bus) : IClassFixture<M
 {
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(20);
 
-    private readonly TempFolder _spool = new();
+    private readonly TemporaryFolder _spool = new();
 
     [Fact]
     public async Task Two_pumps_share_the_work_and_lose_nothing_when_one_leaves()

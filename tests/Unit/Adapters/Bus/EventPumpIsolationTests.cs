@@ -10,7 +10,7 @@ public sealed class EventPumpIsolationTests(MockBusFixture bus) : IClassFixture<
 {
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
-    private readonly TempFolder _spool = new();
+    private readonly TemporaryFolder _spool = new();
     private readonly TaskCompletionSource _recovered = Signal();
     private readonly TaskCompletionSource _healthyHandled = Signal();
     private readonly TaskCompletionSource _allHandled = Signal();

@@ -11,7 +11,7 @@ public sealed class EventPumpTests(MockBusFixture bus) : IClassFixture<MockBusFi
 {
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(20);
 
-    private readonly TempFolder _spool = new();
+    private readonly TemporaryFolder _spool = new();
 
     [Fact]
     public async Task Events_of_one_key_are_ordered_and_different_keys_run_concurrently()

@@ -10,7 +10,7 @@ namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
 
 public sealed class EventSpoolTests : IDisposable
 {
-    private readonly TempFolder _folder = new();
+    private readonly TemporaryFolder _folder = new();
 
     [Fact]
     public async Task Spool_keeps_its_chain_and_pending_events_across_a_restart()

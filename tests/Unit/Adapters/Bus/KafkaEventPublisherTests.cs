@@ -9,7 +9,7 @@ public sealed class KafkaEventPublisherTests(MockBusFixture bus) : IClassFixture
 {
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(15);
 
-    private readonly TempFolder _spool = new();
+    private readonly TemporaryFolder _spool = new();
 
     [Fact]
     public async Task Published_events_are_read_back_in_order_with_an_intact_chain()
@@ -77,7 +77,7 @@ public sealed class KafkaEventPublisherTests(MockBusFixture bus) : IClassFixture
     public async Task Crash_during_publishing_neither_loses_nor_duplicates_events()
     {
         var options = bus.NewTopicOptions(_spool.Path);
-        TempFolder crashed;
+        TemporaryFolder crashed;
         using (var publisher = bus.CreatePublisher(options))
         {
             await publisher.StartAsync(CancellationToken.None);
@@ -104,7 +104,7 @@ public sealed class KafkaEventPublisherTests(MockBusFixture bus) : IClassFixture
     public async Task Spool_restored_from_an_old_copy_starts_a_new_chain()
     {
         var options = bus.NewTopicOptions(_spool.Path);
-        TempFolder copy;
+        TemporaryFolder copy;
         ChainHead oldHead;
         using (var publisher = bus.CreatePublisher(options))
         {

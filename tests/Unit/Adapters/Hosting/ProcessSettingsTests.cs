@@ -1,6 +1,5 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Tests.Unit.Adapters.Bus;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Options;
 
@@ -24,7 +23,7 @@ public sealed class ProcessSettingsTests
     [Fact]
     public void Files_of_a_mounted_Secret_become_configuration_keys()
     {
-        using var folder = new TempFolder();
+        using var folder = new TemporaryFolder();
         Directory.CreateDirectory(Path.Combine(folder.Path, "..2026_01_01"));
         File.WriteAllText(Path.Combine(folder.Path, "..2026_01_01", "Bus__Kafka__sasl.password"), "hunter2\n");
         Directory.CreateSymbolicLink(Path.Combine(folder.Path, "..data"), "..2026_01_01");
