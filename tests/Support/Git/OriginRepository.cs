@@ -1,16 +1,24 @@
 using System.Text;
+using GitOpsKafka.Reconciler;
+using GitOpsKafka.Reconciler.Git;
 using LibGit2Sharp;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Support.Git;
 
 /// <summary>A bare repository that plays the role of the remote. Commits are created without a working tree.</summary>
 internal sealed class OriginRepository : IDisposable
 {
+    private readonly TemporaryFolder _folder = new();
     private readonly Repository _repository;
     private int _minute;
 
-    public OriginRepository(string path)
+    /// <param name="path">The folder of the repository. By default, it is temporary.</param>
+    public OriginRepository(string? path = null)
     {
+        path ??= _folder.Folder("platform.git");
         Repository.Init(path, isBare: true);
         _repository = new Repository(path);
         _repository.Refs.Add("HEAD", "refs/heads/main", allowOverwrite: true);
@@ -70,7 +78,28 @@ internal sealed class OriginRepository : IDisposable
 
     public void Reset(string branch, string sha) => _repository.Refs.UpdateTarget("refs/heads/" + branch, sha);
 
-    public void Dispose() => _repository.Dispose();
+    /// <summary>Creates a source that reads this repository as the reconciler does.</summary>
+    public GitDesiredSource CreateSource(
+        Action<GitSourceOptions>? configure = null,
+        ILogger<GitDesiredSource>? log = null
+    )
+    {
+        var options = new GitSourceOptions { Url = Path, CacheDirectory = _folder.Folder("cache") };
+        configure?.Invoke(options);
+        return new GitDesiredSource(
+            Options.Create(options),
+            ReconcilerServices.CreateReading(),
+            new RevisionSequence(),
+            TimeProvider.System,
+            log ?? NullLogger<GitDesiredSource>.Instance
+        );
+    }
+
+    public void Dispose()
+    {
+        _repository.Dispose();
+        _folder.Dispose();
+    }
 
     private string Commit(string branch, Action<TreeDefinition> change)
     {

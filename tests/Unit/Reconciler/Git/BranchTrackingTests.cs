@@ -4,10 +4,7 @@ namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 
 public sealed class BranchTrackingTests : IDisposable
 {
-    private readonly TemporaryFolder _folder = new();
-    private readonly OriginRepository _origin;
-
-    public BranchTrackingTests() => _origin = new OriginRepository(_folder.Folder("platform.git"));
+    private readonly OriginRepository _origin = new();
 
     [Fact]
     public async Task Source_reads_the_default_branch_and_describes_the_commit()
@@ -298,9 +295,5 @@ public sealed class BranchTrackingTests : IDisposable
         Assert.Equal(["orders.yaml=orders"], fixture.Files);
     }
 
-    public void Dispose()
-    {
-        _origin.Dispose();
-        _folder.Dispose();
-    }
+    public void Dispose() => _origin.Dispose();
 }

@@ -4,16 +4,9 @@ namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 
 public sealed class CommitHistoryTests : IDisposable
 {
-    private readonly TemporaryFolder _folder = new();
-    private readonly OriginRepository _origin;
+    private readonly OriginRepository _origin = new();
 
-    public CommitHistoryTests() => _origin = new OriginRepository(_folder.Folder("platform.git"));
-
-    public void Dispose()
-    {
-        _origin.Dispose();
-        _folder.Dispose();
-    }
+    public void Dispose() => _origin.Dispose();
 
     [Fact]
     public async Task Revision_lists_its_ancestors_with_the_paths_that_they_changed()

@@ -9,8 +9,7 @@ public sealed class IncrementalReadTests(ITestOutputHelper output)
     [Fact]
     public async Task Only_the_changed_file_among_a_thousand_is_parsed_again()
     {
-        using var folder = new TemporaryFolder();
-        using var origin = new OriginRepository(folder.Folder("platform.git"));
+        using var origin = new OriginRepository();
         origin.Commit(
             "main",
             [

@@ -1,28 +1,19 @@
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Tests.Unit.Cli;
 using GitOpsKafka.Tests.Unit.Platform.Manifests;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 
 /// <summary>Reads commits with the reconciler's real parser.</summary>
 public sealed class ManifestLimitTests : IDisposable
 {
-    private readonly TemporaryFolder _folder = new();
     private readonly MemoryLog<GitDesiredSource> _log = new();
-    private readonly OriginRepository _origin;
+    private readonly OriginRepository _origin = new();
 
-    public ManifestLimitTests() => _origin = new OriginRepository(_folder.Folder("platform.git"));
-
-    public void Dispose()
-    {
-        _origin.Dispose();
-        _folder.Dispose();
-    }
+    public void Dispose() => _origin.Dispose();
 
     [Fact]
     public async Task Skipped_documents_are_counted_in_the_log()
@@ -61,18 +52,8 @@ public sealed class ManifestLimitTests : IDisposable
 
     private async Task<Revision> ReadAsync(long maxBytes = 1 << 20)
     {
-        var options = new GitSourceOptions
-        {
-            Url = _origin.Path,
-            CacheDirectory = _folder.Folder("cache"),
-            MaxFileBytes = maxBytes,
-            MaxTotalBytes = maxBytes,
-        };
-        using var source = new GitDesiredSource(
-            Options.Create(options),
-            ReconcilerServices.CreateReading(),
-            new RevisionSequence(),
-            TimeProvider.System,
+        using var source = _origin.CreateSource(
+            options => options.MaxFileBytes = options.MaxTotalBytes = maxBytes,
             _log
         );
         return await source.ReadAsync(CancellationToken.None);

@@ -5,10 +5,8 @@ using LibGit2Sharp;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 
-public sealed class ManifestTreeTests : IDisposable
+public sealed class ManifestTreeTests
 {
-    private readonly TemporaryFolder _folder = new();
-
     /// <summary>
     /// Twelve stored trees expand to 8,000 folders when they are traversed. With sixty, the traversal would never
     /// finish.
@@ -16,7 +14,7 @@ public sealed class ManifestTreeTests : IDisposable
     [Fact]
     public void Tree_that_expands_exponentially_is_rejected()
     {
-        using var origin = new OriginRepository(_folder.Folder("platform.git"));
+        using var origin = new OriginRepository();
         origin.Commit("main", ("README.md", "read me"));
         using var repository = new Repository(origin.Path);
         var root = CommitEntry.Folder(repository, CommitDoubledTree(repository, depth: 12), "");
@@ -31,7 +29,7 @@ public sealed class ManifestTreeTests : IDisposable
     [Fact]
     public void File_of_an_unchanged_folder_is_reused_and_leads_to_the_current_commit()
     {
-        using var origin = new OriginRepository(_folder.Folder("platform.git"));
+        using var origin = new OriginRepository();
         var folders = new FolderCache(maxEntries: 10);
 
         var first = Read(schema: "first");
@@ -54,7 +52,7 @@ public sealed class ManifestTreeTests : IDisposable
     [Fact]
     public async Task Two_names_that_decode_to_the_same_text_reject_the_commit()
     {
-        using var origin = new OriginRepository(_folder.Folder("platform.git"));
+        using var origin = new OriginRepository();
         origin.Commit("main", ("orders.yaml", "partitions: 3"));
         using var repository = new Repository(origin.Path);
         var tip = repository.Branches["main"].Tip;
@@ -69,8 +67,6 @@ public sealed class ManifestTreeTests : IDisposable
 
         Assert.Equal("GIT-09", Assert.Single((await source.ReadAsync()).Errors).RuleId);
     }
-
-    public void Dispose() => _folder.Dispose();
 
     private static Commit CommitDoubledTree(Repository repository, int depth)
     {

@@ -4,10 +4,7 @@ namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 
 public sealed class RevisionRejectionTests : IDisposable
 {
-    private readonly TemporaryFolder _folder = new();
-    private readonly OriginRepository _origin;
-
-    public RevisionRejectionTests() => _origin = new OriginRepository(_folder.Folder("platform.git"));
+    private readonly OriginRepository _origin = new();
 
     [Fact]
     public async Task Symbolic_link_is_an_error_that_names_the_file()
@@ -114,9 +111,5 @@ public sealed class RevisionRejectionTests : IDisposable
         Assert.Equal(["orders.yaml=orders"], fixture.Files);
     }
 
-    public void Dispose()
-    {
-        _origin.Dispose();
-        _folder.Dispose();
-    }
+    public void Dispose() => _origin.Dispose();
 }

@@ -2,13 +2,10 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Queries.Audit;
-using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
-using Microsoft.Extensions.Logging.Abstractions;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;
 
@@ -21,29 +18,20 @@ public sealed class AuthorTests : IDisposable
     private static readonly string ShorterOrders = Topic("orders", days: 1);
     private static readonly string Carts = Topic("carts", days: 7);
 
-    private readonly TemporaryFolder _folder = new();
     private readonly CommitOrigins _origins = new();
-    private readonly OriginRepository _origin;
+    private readonly OriginRepository _origin = new();
     private readonly GitDesiredSource _source;
 
     public AuthorTests()
     {
-        _origin = new OriginRepository(_folder.Folder("platform.git"));
         _origin.Commit("main", (File, Orders + Carts));
-        _source = new GitDesiredSource(
-            Options.Create(new GitSourceOptions { Url = _origin.Path, CacheDirectory = _folder.Folder("cache") }),
-            ReconcilerServices.CreateReading(),
-            new RevisionSequence(),
-            TimeProvider.System,
-            NullLogger<GitDesiredSource>.Instance
-        );
+        _source = _origin.CreateSource();
     }
 
     public void Dispose()
     {
         _source.Dispose();
         _origin.Dispose();
-        _folder.Dispose();
     }
 
     [Theory]
