@@ -110,6 +110,10 @@ internal sealed class CertificateHarness
 
     public void AdvanceTime(TimeSpan time) => Now += time;
 
+    /// <summary>Makes the cluster take a CA from a Secret that the user provides.</summary>
+    public void UseCaFrom(string secret, CaKind kind) =>
+        Desired = Desired with { UserProvidedCaSecrets = Desired.UserProvidedCaSecrets.SetItem(kind, secret) };
+
     public KubeObject? FindSecret(string name) =>
         _secrets.GetValueOrDefault(new ObjectKey(ResourceType.Secrets, "streaming", name));
 

@@ -223,10 +223,7 @@ public sealed class CertificatePlanTests
     public void Certificate_that_expires_with_its_CA_is_not_reissued_repeatedly()
     {
         var (certificates, key) = CertificateAuthorityTests.CreateUserProvidedCa("ec", "pkcs8");
-        _harness.Desired = _harness.Desired with
-        {
-            UserProvidedCaSecrets = ImmutableDictionary<CaKind, string>.Empty.Add(CaKind.Cluster, "example-ca"),
-        };
+        _harness.UseCaFrom("example-ca", CaKind.Cluster);
         _harness.ProvideSecret("example-ca", certificates, key);
         _harness.ApplyAllSteps();
 
@@ -244,10 +241,7 @@ public sealed class CertificatePlanTests
             _harness.Now
         );
         var (certificate, key) = CertificateAuthorityTests.CreateUserProvidedCa("ec", "pkcs8", root);
-        _harness.Desired = _harness.Desired with
-        {
-            UserProvidedCaSecrets = ImmutableDictionary<CaKind, string>.Empty.Add(CaKind.Cluster, "example-ca"),
-        };
+        _harness.UseCaFrom("example-ca", CaKind.Cluster);
         _harness.ProvideSecret(
             "example-ca",
             ("tls.crt", certificate),
@@ -282,10 +276,7 @@ public sealed class CertificatePlanTests
     public void Expired_user_provided_CA_is_still_reported()
     {
         var (certificates, key) = CertificateAuthorityTests.CreateUserProvidedCa("ec", "pkcs8");
-        _harness.Desired = _harness.Desired with
-        {
-            UserProvidedCaSecrets = ImmutableDictionary<CaKind, string>.Empty.Add(CaKind.Clients, "example-ca"),
-        };
+        _harness.UseCaFrom("example-ca", CaKind.Clients);
         _harness.ProvideSecret("example-ca", certificates, key);
         _harness.ApplyAllSteps();
         var notAfter = _harness.State.Clients.UsableCa!.Certificate.NotAfter;

@@ -152,10 +152,7 @@ public sealed class LostKeyTests
     public void User_provided_CA_is_copied_again_immediately()
     {
         var (certificates, key) = CertificateAuthorityTests.CreateUserProvidedCa("ec", "pkcs8");
-        _harness.Desired = _harness.Desired with
-        {
-            UserProvidedCaSecrets = ImmutableDictionary<CaKind, string>.Empty.Add(CaKind.Cluster, "example-ca"),
-        };
+        _harness.UseCaFrom("example-ca", CaKind.Cluster);
         _harness.ProvideSecret("example-ca", certificates, key);
         _harness.ApplyAllSteps();
         _harness.DeleteSecret("orders-cluster-ca-key");
@@ -173,10 +170,7 @@ public sealed class LostKeyTests
         _harness.DeleteSecret("orders-cluster-ca-key");
         await new HandshakeChecker(_harness).RunStepsAsync();
         _harness.ProvideSecret("from-backup", before.CertificatesPem, before.Key.Reveal());
-        _harness.Desired = _harness.Desired with
-        {
-            UserProvidedCaSecrets = ImmutableDictionary<CaKind, string>.Empty.Add(CaKind.Cluster, "from-backup"),
-        };
+        _harness.UseCaFrom("from-backup", CaKind.Cluster);
 
         _harness.ApplyAllSteps();
         Assert.Equal(before.Certificate, _harness.State.Cluster.UsableCa!.Certificate);

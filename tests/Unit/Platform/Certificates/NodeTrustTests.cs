@@ -84,10 +84,7 @@ public sealed class NodeTrustTests : IDisposable
             _ => _root.IssueCa("users"),
         };
         _harness.ProvideSecret("users", certificates, key);
-        _harness.Desired = _harness.Desired with
-        {
-            UserProvidedCaSecrets = _harness.Desired.UserProvidedCaSecrets.Add(CaKind.Clients, "users"),
-        };
+        _harness.UseCaFrom("users", CaKind.Clients);
 
         _harness.ApplyAllSteps();
 
