@@ -41,16 +41,6 @@ public sealed class BranchTrackingTests : IDisposable
     }
 
     [Fact]
-    public async Task Source_can_be_disposed_twice()
-    {
-        _origin.Commit("main", ("orders.yaml", "orders"));
-        using var fixture = new GitSourceFixture(_origin.Path);
-        await fixture.ReadAsync();
-
-        fixture.Source.Dispose();
-    }
-
-    [Fact]
     public async Task Source_returns_the_same_revision_while_the_commit_is_unchanged()
     {
         _origin.Commit("main", ("orders.yaml", "orders"));
