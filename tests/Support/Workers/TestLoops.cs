@@ -1,4 +1,3 @@
-using System.Diagnostics.Metrics;
 using System.Runtime.ExceptionServices;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
@@ -55,7 +54,7 @@ internal static class TestLoops
     )
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        using var meters = new Meters();
+        using var meters = new UnobservedMeters();
         var failures = new FailureLog(stop);
         var supervisor = new LoopSupervisor(meters, time, failures);
         var metrics = new WorkQueueMetrics(meters, time);
@@ -68,15 +67,6 @@ internal static class TestLoops
         {
             ExceptionDispatchInfo.Throw(failure);
         }
-    }
-
-    private sealed class Meters : IMeterFactory
-    {
-        private readonly Meter _meter = new(nameof(TestLoops));
-
-        public Meter Create(MeterOptions options) => _meter;
-
-        public void Dispose() => _meter.Dispose();
     }
 
     private sealed class FailureLog(CancellationTokenSource stop) : ILogger<LoopSupervisor>

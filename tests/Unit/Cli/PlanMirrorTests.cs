@@ -16,11 +16,7 @@ public sealed class PlanMirrorTests : IDisposable
 
     private static readonly DesiredResource Connect = World.Connect(""" "secrets":[{"name":"legacy-mirror"}] """);
 
-    private static readonly DesiredResource Mirror = World.Manifest(
-        "KafkaMirror",
-        "legacy",
-        """ "connectRef":{"name":"shop"},"sourceRef":{"name":"old"},"topics":{"include":["orders.*"]} """
-    );
+    private static readonly DesiredResource Mirror = World.Mirror();
 
     private readonly CliHarness _harness = new();
 

@@ -103,10 +103,7 @@ internal sealed class UiTestHost : IAsyncDisposable
             live = await Kubernetes.ApplyStatusAsync(live.ToApplyPatch("status", status), options, _stop.Token);
         }
 
-        var cache = Caches.Of(type);
-        var version = cache.Version;
-        while (cache.Snapshot.GetValueOrDefault(live.Key)?.ResourceVersion != live.ResourceVersion)
-            version = await cache.WaitForChangeAsync(version, _stop.Token).WaitAsync(Deadline);
+        await Caches.WaitForAsync(live);
         return live;
     }
 

@@ -1,4 +1,3 @@
-using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Leases;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -21,14 +20,5 @@ internal static class Elections
         };
         using var meters = new UnobservedMeters();
         return new LeaderElection(api, Options.Create(options), meters, time, NullLogger<LeaderElection>.Instance);
-    }
-
-    private sealed class UnobservedMeters : IMeterFactory
-    {
-        private readonly Meter _meter = new("Unobserved");
-
-        public Meter Create(MeterOptions options) => _meter;
-
-        public void Dispose() => _meter.Dispose();
     }
 }

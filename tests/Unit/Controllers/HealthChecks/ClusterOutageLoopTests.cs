@@ -7,7 +7,6 @@ using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Controllers.Runner;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using Microsoft.Extensions.DependencyInjection;
-using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.HealthChecks;
 

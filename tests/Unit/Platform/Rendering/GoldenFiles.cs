@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
@@ -54,6 +55,15 @@ internal static class GoldenFiles
                 .Order(StringComparer.Ordinal)
         );
         Assert.All(rendered, file => Assert.Equal(File.ReadAllText(Path.Combine(folder, file.Key)), file.Value));
+    }
+
+    /// <summary>Parses a manifest file in the Golden folder next to the test, which must have no errors.</summary>
+    public static ManifestFile ReadManifests(string name, [CallerFilePath] string testFile = "")
+    {
+        var content = File.ReadAllBytes(Path.Combine(Folder(testFile), name + ".yaml"));
+        var parsed = ManifestParser.Parse(name + ".yaml", content, ManifestLimits.Default);
+        Assert.Empty(parsed.Errors);
+        return parsed;
     }
 
     /// <summary>Returns the Golden folder next to the calling test.</summary>

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -38,12 +37,7 @@ public sealed class GoldenTests
 
     private static ImmutableArray<KubeObject> Render(string name)
     {
-        var parsed = ManifestParser.Parse(
-            name + ".yaml",
-            File.ReadAllBytes(Path.Combine(GoldenFiles.Folder(), name + ".yaml")),
-            ManifestLimits.Default
-        );
-        Assert.Empty(parsed.Errors);
+        var parsed = GoldenFiles.ReadManifests(name);
         return ClusterRenderer.Render((KafkaCluster)Assert.Single(parsed.Resources).Value, "uid-1");
     }
 }

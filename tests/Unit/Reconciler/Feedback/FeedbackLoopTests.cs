@@ -172,13 +172,7 @@ public sealed class FeedbackLoopTests : IAsyncLifetime, IDisposable
         );
     }
 
-    private static string Topic(string name, int partitions) =>
-        $$"""
-            apiVersion: gitopskafka.io/v1alpha1
-            kind: KafkaTopic
-            metadata: {name: {{name}}, namespace: payments}
-            spec: {clusterRef: {name: main}, partitions: {{partitions}}, replicationFactor: 3}
-            """;
+    private static string Topic(string name, int partitions) => SampleRepository.Topic(name, partitions, "payments");
 
     /// <summary>Writes the resource of a change as a worker does, but with another partition count.</summary>
     private static Task<KubeObject> ApplyWithDriftAsync(

@@ -57,11 +57,5 @@ public sealed class ChartConfigurationTests
         Assert.Equal(["MaxFiles", "Url"], invalid.Failures!.Select(failure => failure.Split(':')[0]));
     }
 
-    private static string TopicIn(string @namespace) =>
-        $$"""
-            apiVersion: gitopskafka.io/v1alpha1
-            kind: KafkaTopic
-            metadata: {name: invoices, namespace: {{@namespace}} }
-            spec: {clusterRef: {name: main}, partitions: 3, replicationFactor: 3}
-            """;
+    private static string TopicIn(string @namespace) => SampleRepository.Topic("invoices", 3, @namespace);
 }

@@ -196,13 +196,8 @@ internal sealed class Tenant
         await WaitForCacheAsync(console, live);
     }
 
-    private static async Task WaitForCacheAsync(HostedConsole console, KubeObject live)
-    {
-        var cache = console.Get<WatchCaches>().Of(live.Key.Type);
-        var version = cache.Version;
-        while (cache.Snapshot.GetValueOrDefault(live.Key)?.ResourceVersion != live.ResourceVersion)
-            version = await cache.WaitForChangeAsync(version, default).WaitAsync(HostedConsole.Deadline);
-    }
+    private static Task WaitForCacheAsync(HostedConsole console, KubeObject live) =>
+        console.Get<WatchCaches>().WaitForAsync(live);
 
     private static string ReadExampleSpec(string kind)
     {

@@ -29,7 +29,6 @@ public abstract partial class ResourceConsole : IAsyncLifetime, IDisposable
     protected const string ClusterUrl = "/clusters/streaming/orders";
     protected const string Markup = "<img src=x onerror=alert(1)>";
 
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan LagInterval = TimeSpan.FromSeconds(30);
     private static readonly ApplyOptions Options = new("test", Force: true);
 
@@ -188,13 +187,7 @@ public abstract partial class ResourceConsole : IAsyncLifetime, IDisposable
     protected async Task<string> BothFormsAsync(string url, HttpStatusCode expected = HttpStatusCode.OK) =>
         await Host.GetTextAsync(url, expected) + await Host.GetTextAsync($"/api/v1{url}", expected);
 
-    protected async Task WaitForCacheAsync(KubeObject live)
-    {
-        var cache = Host.Caches.Of(live.Key.Type);
-        var version = cache.Version;
-        while (cache.Snapshot.GetValueOrDefault(live.Key)?.ResourceVersion != live.ResourceVersion)
-            version = await cache.WaitForChangeAsync(version, _stop.Token).WaitAsync(Deadline);
-    }
+    protected Task WaitForCacheAsync(KubeObject live) => Host.Caches.WaitForAsync(live);
 
     [GeneratedRegex(@"\s+")]
     private static partial Regex Spaces();

@@ -1,7 +1,6 @@
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -81,12 +80,7 @@ public sealed class BackupGoldenTests
 
     private static List<KubeObject> Render(string name)
     {
-        var parsed = ManifestParser.Parse(
-            name + ".yaml",
-            File.ReadAllBytes(Path.Combine(GoldenFiles.Folder(), name + ".yaml")),
-            ManifestLimits.Default
-        );
-        Assert.Empty(parsed.Errors);
+        var parsed = GoldenFiles.ReadManifests(name);
         var world = parsed.Resources.Aggregate(new World(), (world, resource) => world.HasUnmanaged(resource));
         var identity = BackupIdentity.Of(parsed.Resources[^1].Value, "uid-1");
         var inputs = BackupInputs.Find(identity, world.Observed)!;

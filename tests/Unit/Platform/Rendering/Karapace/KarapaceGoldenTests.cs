@@ -1,7 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
@@ -33,12 +32,7 @@ public sealed class KarapaceGoldenTests
 
     private static List<KubeObject> Render(string name)
     {
-        var parsed = ManifestParser.Parse(
-            name + ".yaml",
-            File.ReadAllBytes(Path.Combine(GoldenFiles.Folder(), name + ".yaml")),
-            ManifestLimits.Default
-        );
-        Assert.Empty(parsed.Errors);
+        var parsed = GoldenFiles.ReadManifests(name);
         var world = parsed.Resources.Aggregate(new World(), (world, resource) => world.HasUnmanaged(resource));
         return
         [
