@@ -10,22 +10,13 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Operations;
 
 /// <summary>
-/// Maintains the records that no change advances: it ends the withdrawn ones, publishes what a crash has left
-/// unpublished, and expires the finished ones. Only an operation that outlives its resource writes to a server.
+/// Maintains the records that no change advances: it applies approvals and cancellations, ends the withdrawn ones,
+/// publishes what a crash has left unpublished, and expires the finished ones. It writes to no server.
 /// </summary>
-internal sealed class OperationLoop(
-    IEnumerable<IBackgroundStep> steps,
-    IKubernetesApi kubernetes,
-    OperationStore store,
-    ResourceRecords records,
-    WorkTracker work
-) : ControlLoop
+internal sealed class OperationLoop(IKubernetesApi kubernetes, OperationStore store, WorkTracker work) : ControlLoop
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Retention = TimeSpan.FromDays(30);
-
-    /// <summary>After this time, no write of an interrupted operation is still on its way to a server.</summary>
-    private static readonly TimeSpan SettleDelay = TimeSpan.FromMinutes(2);
 
     public override LoopSettings Settings { get; } = new("update", ResourceType.KafkaOperations);
 
@@ -41,86 +32,20 @@ internal sealed class OperationLoop(
 
         record = await store.PublishAsync(record, cancellationToken);
         if (record.IsFinished)
-            return await ExpireAsync(record, cancellationToken);
+            return await ExpireAsync(record, item.Observed, cancellationToken);
 
         // A later release may have added the type.
-        if (OperationType.Of(record) is not { } type)
+        if (OperationType.Of(record) is null)
             return LoopResult.After(CheckInterval);
-
         var operation = new TrackedOperation(store, record);
-        if (record.ResourceUid is null)
-            await CheckRequestAsync(type, operation, item.Observed, cancellationToken);
-        else
-            await CheckResourceAsync(type, operation, item.Observed, cancellationToken);
+        await operation.ReviewAsync(granted: null, cancellationToken);
+        if (!operation.Record.IsFinished)
+            await CompareAsync(operation, item.Observed, cancellationToken);
         return LoopResult.After(CheckInterval);
     }
 
-    private async Task CheckRequestAsync(
-        OperationType type,
-        TrackedOperation operation,
-        ObservedState cached,
-        CancellationToken cancellationToken
-    )
-    {
-        await operation.ReviewAsync(granted: null, cancellationToken);
-        var record = operation.Record;
-        if (record.IsFinished)
-            return;
-
-        var step = steps.FirstOrDefault(candidate => candidate.Type == type);
-        if (type.OutlivesResource)
-        {
-            await step!.ContinueAsync(operation, cached, cancellationToken);
-            return;
-        }
-
-        var key = ResourceKinds.ObjectOf(record.Resource);
-        if (cached.Find(key) is { } resource && IsRequestedBy(resource))
-        {
-            // No change advances the operation, so its record would keep the reason of an earlier wait.
-            if (record is { IsWaiting: true, MissingApproval: null } && !work.IsRunning(record.Resource))
-                await operation.ReportProgressAsync(resource, cancellationToken);
-            return;
-        }
-
-        if (IsRequestedBy(await kubernetes.GetAsync(key, cancellationToken)))
-            return;
-
-        if (record.IsWaiting)
-            await operation.FinishAsync(OperationPhase.Withdrawn, $"{key} no longer requests it", cancellationToken);
-        else if (store.Now - record.Status.UpdatedAt >= SettleDelay)
-            await SettleAsync(operation, step, cached, cancellationToken);
-
-        bool IsRequestedBy(KubeObject? live) => live is { IsTerminating: false } && type.IsRequested(record, live);
-    }
-
-    /// <summary>Finds the result of a running operation that is no longer requested.</summary>
-    private async Task SettleAsync(
-        TrackedOperation operation,
-        IBackgroundStep? step,
-        ObservedState cached,
-        CancellationToken cancellationToken
-    )
-    {
-        var server = operation.Record.Parent;
-        if (await kubernetes.GetAsync(ResourceKinds.ObjectOf(server), cancellationToken) is null)
-            await operation.FinishAsync(OperationPhase.Unconfirmed, $"{server} was deleted", cancellationToken);
-        else if (step is null)
-            await operation.FinishAsync(
-                OperationPhase.Unconfirmed,
-                "its request was removed after its start",
-                cancellationToken
-            );
-        else
-            await step.ContinueAsync(operation, cached, cancellationToken);
-    }
-
-    /// <summary>
-    /// Updates the record of a <see cref="DueOperation"/>. The loops of a cluster update its own records, because only
-    /// they read its objects and Secrets.
-    /// </summary>
-    private async Task CheckResourceAsync(
-        OperationType type,
+    /// <summary>Brings an unfinished record up to date with its resource.</summary>
+    private async Task CompareAsync(
         TrackedOperation operation,
         ObservedState cached,
         CancellationToken cancellationToken
@@ -128,23 +53,44 @@ internal sealed class OperationLoop(
     {
         var record = operation.Record;
         var key = ResourceKinds.ObjectOf(record.Resource);
-        if ((Own(cached.Find(key)) ?? Own(await kubernetes.GetAsync(key, cancellationToken))) is not { } live)
+        var live = cached.Find(key);
+        if (Review(live) is not null)
         {
-            var result = type.ConcludeWithoutResource(record);
-            await operation.FinishAsync(result.Phase, result.Message, cancellationToken);
-            return;
+            // The resource is read after the record, whose write fails if a step has advanced it since.
+            if (Review(await kubernetes.GetAsync(key, cancellationToken)) is { } update)
+                await operation.ApplyAsync(update, cancellationToken);
+        }
+        else if (live is not null && IsUnattended(record))
+        {
+            // The record would otherwise keep the reason of an earlier wait.
+            await operation.ReportProgressAsync(live, cancellationToken);
         }
 
-        // A canceled request must lose its annotation before its record has a result.
-        if (!record.IsCancelRequested)
-            await operation.ReviewAsync(granted: null, cancellationToken);
-        if (record.Resource != record.Parent || type is ApprovalOperation)
-            await records.UpdateAsync(type, live, cached, cancellationToken);
-
-        KubeObject? Own(KubeObject? found) => found?.Uid == record.ResourceUid ? found : null;
+        RecordUpdate? Review(KubeObject? resource) =>
+            !IsLeftToCluster(record, resource)
+            && RecordPlanning.Review(record, resource, cached) is { } update
+            && update.IsDueAt(store.Now)
+                ? update
+                : null;
     }
 
-    private async Task<LoopResult> ExpireAsync(KafkaOperation record, CancellationToken cancellationToken)
+    /// <summary>A step reports the progress of its own operation.</summary>
+    private bool IsUnattended(KafkaOperation record) =>
+        !OperationType.Of(record)!.OutlivesResource
+        && (record.ResourceUid is not null || (record.IsWaiting && !work.IsRunning(record.Resource)));
+
+    /// <summary>The loops of a cluster update its own records, because only they read its objects and Secrets.</summary>
+    private static bool IsLeftToCluster(KafkaOperation record, KubeObject? live) =>
+        record.Resource == record.Parent
+        && live is not null
+        && live.Uid == record.ResourceUid
+        && OperationType.Of(record) is not ApprovalOperation;
+
+    private async Task<LoopResult> ExpireAsync(
+        KafkaOperation record,
+        ObservedState cached,
+        CancellationToken cancellationToken
+    )
     {
         if (OperationType.Of(record) is { KeepsState: true })
             return LoopResult.Done;
@@ -155,7 +101,15 @@ internal sealed class OperationLoop(
 
         if (!record.Spec.Remembered)
         {
-            // A deletion has no precondition on the version, and the cache may not show a new attempt yet.
+            // Without its record, a request that is still there would run again.
+            if (
+                cached.Find(record.Resource) is { } resource
+                && OperationType.Of(record)?.FindRequests(resource, cached) is { } requests
+                && requests.Any(request => request.Identifies(record) && request.IsConcludedBy(record))
+            )
+                return LoopResult.After(Retention);
+
+            // A deletion has no precondition on the version, and the cache may not show a recent write.
             var live = await kubernetes.GetAsync(record.Key, cancellationToken);
             if (live is not null && live.ResourceVersion == record.Live!.ResourceVersion)
                 await kubernetes.DeleteAsync(live.Key, live.Uid, cancellationToken);

@@ -9,11 +9,7 @@ internal static class OperationServices
     public static IServiceCollection AddOperationRecords(this IServiceCollection services) =>
         services
             .AddSingleton<OperationStore>()
-            .AddSingleton<OperationTracker>()
-            .AddSingleton<ResourceRecords>()
+            .AddSingleton<OperationRunner>()
+            .AddSingleton<OperationRecorder>()
             .AddLoop<OperationLoop>();
-
-    public static IServiceCollection AddBackgroundStep<TStep>(this IServiceCollection services)
-        where TStep : class, IBackgroundStep =>
-        services.AddSingleton<TStep>().AddSingleton<IBackgroundStep>(provider => provider.GetRequiredService<TStep>());
 }

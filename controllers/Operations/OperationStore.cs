@@ -24,8 +24,8 @@ internal sealed class OperationStore(IKubernetesApi kubernetes, IEventPublisher 
     {
         var list = await api.ListAsync(
             ResourceType.KafkaOperations,
-            ResourceOperations.ServerOf(resource).Namespace,
-            ResourceOperations.SelectorOf(resource),
+            OperationIndex.ServerOf(resource).Namespace,
+            $"{KafkaOperation.ResourceUidLabel}={resource.Uid}",
             cancellationToken
         );
         return list.Items.ToImmutableDictionary(record => record.Key);

@@ -33,6 +33,21 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
     public Task PostponeAsync(CancellationToken cancellationToken) =>
         SaveAsync(Status with { Phase = OperationPhase.Waiting, State = null }, cancellationToken);
 
+    /// <summary>Starts another attempt of the same request, which no earlier approval covers.</summary>
+    /// <param name="reason">Why it needs an approval, as a phrase that follows "because".</param>
+    public Task RequireApprovalAsync(string reason, CancellationToken cancellationToken) =>
+        SaveAsync(
+            new KafkaOperationStatus
+            {
+                Attempt = Status.Attempt + 1,
+                Commit = Status.Commit,
+                EndedApproval = Record.Live?.Annotation(MetadataKeys.Approve),
+                Interrupted = Record.IsRunning ? true : Status.Interrupted,
+                ApprovalReason = Status.ApprovalReason ?? reason,
+            },
+            cancellationToken
+        );
+
     /// <summary>Stores the result and publishes it.</summary>
     public Task FinishAsync(OperationPhase result, string? message, CancellationToken cancellationToken) =>
         FinishAsync(result, message, details: null, cancellationToken);

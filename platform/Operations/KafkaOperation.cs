@@ -38,29 +38,32 @@ public sealed record KafkaOperation
     [JsonIgnore]
     public string? History { get; init; }
 
-    /// <summary>The latest revision of the request.</summary>
+    /// <summary>The position among the records of the same request, each of which follows a finished one.</summary>
     [JsonIgnore]
-    public OperationRevision Revision => Status.Revision ?? Spec.ToRevision();
+    public int Sequence { get; init; } = 1;
+
+    /// <inheritdoc cref="KafkaOperationSpec.Commit"/>
+    [JsonIgnore]
+    public string? Commit => Spec.Commit ?? Status.Commit;
 
     /// <summary>The object from which the record was read; null if it is not stored yet.</summary>
     [JsonIgnore]
     public KubeObject? Live { get; init; }
 
     /// <summary>
-    /// The UID of the resource, so that a recreated one continues no operation. Only the record of a
-    /// <see cref="DueOperation"/> has it.
+    /// The UID of the resource, so that a recreated one does not continue the operation; null if it may.
     /// </summary>
     [JsonIgnore]
     public string? ResourceUid { get; init; }
 
     [JsonIgnore]
-    public ObjectKey Key => new OperationKey(Spec.Type, Spec.Server, Spec.Target, Spec.Request).Under(Parent);
+    public ObjectKey Key => new OperationKey(Spec.Type, Spec.Server, Spec.Target, Spec.Request).Under(Parent, Sequence);
 
     [JsonIgnore]
-    public ResourceKey Resource => ResourceKey.Parse(Revision.Resource);
+    public ResourceKey Resource => ResourceKey.Parse(Spec.Resource);
 
     [JsonIgnore]
-    public ResourceKey Parent => ResourceKey.Parse(Revision.Parent);
+    public ResourceKey Parent => ResourceKey.Parse(Spec.Parent);
 
     public bool IsWaiting => Status.Phase == OperationPhase.Waiting;
 
@@ -82,10 +85,7 @@ public sealed record KafkaOperation
     /// <summary>What an approval names: the request, with the start of the hash of its parameters.</summary>
     [JsonIgnore]
     public string ApprovalResult =>
-        Approval.OfSetting(
-            Spec.Type,
-            Revision.Hash is { Length: > 6 } hash ? $"{Spec.Request}@{hash[..6]}" : Spec.Request
-        );
+        Approval.OfSetting(Spec.Type, Spec.Hash is { Length: > 6 } hash ? $"{Spec.Request}@{hash[..6]}" : Spec.Request);
 
     /// <summary>Whether the annotation approves this request. A worker checks its end before it stores it.</summary>
     [JsonIgnore]
@@ -96,7 +96,7 @@ public sealed record KafkaOperation
 
     /// <summary>Why the operation waits for a person, with the way out; null if it does not.</summary>
     public string? MissingApproval =>
-        IsWaiting && ResourceUid is null && Status is { ApprovalReason: { } reason, ApprovedBy: null }
+        IsWaiting && Status is { ApprovalReason: { } reason, ApprovedBy: null }
             ? $"request {Spec.Request} needs an approval, because {reason}; remove the request, set the annotation "
                 + $"{Approval.LineFor(ApprovalResult)}, or approve it: {ApproveCommand}"
             : null;
@@ -110,19 +110,13 @@ public sealed record KafkaOperation
     /// </summary>
     [JsonIgnore]
     public string RequestInGit =>
-        Revision.Commit is { } commit
+        Commit is { } commit
             ? $"commit {commit}, or the earlier edit of {Resource} with the request if both were applied together"
             : $"the change of {Resource}";
 
     /// <summary>Returns whether the ID is known to be handled with other parameters, so these never run.</summary>
     public bool HasResultOfOtherThan(string hash) =>
-        Status.Phase is OperationPhase.Succeeded or OperationPhase.Skipped
-        && Revision.Hash.Length > 0
-        && Revision.Hash != hash;
-
-    /// <summary>Returns the status with another revision of the request.</summary>
-    public KafkaOperationStatus StatusFor(OperationRevision revision) =>
-        revision == Revision ? Status : Status with { Revision = revision };
+        Status.Phase is OperationPhase.Succeeded or OperationPhase.Skipped && Spec.Hash.Length > 0 && Spec.Hash != hash;
 
     /// <returns>Null if the object is not a valid record, or if its name is not the one of its key.</returns>
     public static KafkaOperation? Read(KubeObject live)
@@ -133,8 +127,8 @@ public sealed record KafkaOperation
             if (
                 live.At("spec")?.Deserialize<KafkaOperationSpec>(ResourceJson.Options) is not { } spec
                 || ReadStatus() is not { } status
-                || !IsResource((status.Revision ?? spec).Resource)
-                || !IsResource((status.Revision ?? spec).Parent)
+                || !IsResource(spec.Resource)
+                || !IsResource(spec.Parent)
             )
                 return null;
 
@@ -144,6 +138,7 @@ public sealed record KafkaOperation
                 Status = status,
                 History = history,
                 Live = live,
+                Sequence = OperationKey.SequenceOf(live.Key),
                 ResourceUid = live.Label(ResourceUidLabel),
             };
             return record.Key == live.Key ? record : null;
@@ -168,10 +163,7 @@ public sealed record KafkaOperation
     {
         var json = Key.Type.NewObject(ToMetadata());
         // The API server compares the JSON, in which a stored spec may omit a field that has its default.
-        json["spec"] =
-            Live?.At("spec") is { } stored && stored.Deserialize<KafkaOperationSpec>(ResourceJson.Options) == Spec
-                ? JsonObject.Create(stored)
-                : WithoutEmptyStrings(Spec);
+        json["spec"] = Live?.At("spec") is { } stored ? JsonObject.Create(stored) : WithoutEmptyStrings(Spec);
         json["status"] = WithoutEmptyStrings(Status);
         if (History is not null)
             json["history"] = History;
@@ -202,11 +194,11 @@ public sealed record KafkaOperation
             Resource,
             $"{Key.Namespace}/{Key.Name}",
             Status.Attempt,
-            Revision.Description,
+            Spec.Description,
             IsFinished ? $"{Status.Phase}" : "Approved",
             Status.Since,
             Status.Message,
-            Revision.Commit,
+            Commit,
             [.. Status.Details ?? []]
         );
 

@@ -13,10 +13,8 @@ public sealed record KafkaOperationStatus
     [Description("Increases when the request is edited, returns or may have run. An approval is for one attempt.")]
     public int Attempt { get; init; } = 1;
 
-    [Description(
-        "Replaces these fields of the spec after the request was edited, repeated or moved to another resource."
-    )]
-    public OperationRevision? Revision { get; init; }
+    [Description("The commit of the request, if it was not known when the record was created.")]
+    public string? Commit { get; init; }
 
     [Description("True if an earlier attempt was interrupted after its start, so the server may have its write.")]
     public bool? Interrupted { get; init; }

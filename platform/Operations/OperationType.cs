@@ -1,3 +1,4 @@
+using System.Text.Json;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -8,13 +9,9 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Operations;
 
 /// <summary>
-/// Defines a one-time operation. A kind lists its types, and the worker then keeps a record of each such operation, with
-/// its wait, its approval and its result. Pure. See decision 0079.
+/// Defines a one-time operation: <see cref="FindRequests"/> reads its inputs, and its step runs from the record that each
+/// request gets. A kind lists its types. Pure. See decision 0079.
 /// </summary>
-/// <remarks>
-/// If a manifest makes the request, implement <see cref="IDeclaredOperation"/> and override <see cref="IsRequested"/>. If
-/// the live objects show the request and its progress, override <see cref="FindDue"/> and <see cref="Conclude"/>.
-/// </remarks>
 /// <param name="name">The value of <see cref="OperationKey.Type"/>. It is stored, so it must not change.</param>
 public class OperationType(string name)
 {
@@ -22,6 +19,22 @@ public class OperationType(string name)
 
     /// <summary>Whether a person can cancel the operation. Otherwise see <see cref="WayOut"/>.</summary>
     public bool IsCancelable { get; init; }
+
+    /// <summary>Whether a user chooses the ID, so that it can return at any time and its record never expires.</summary>
+    public bool IsRemembered { get; init; }
+
+    /// <summary>
+    /// Whether a repetition loses data. Such a request needs an approval unless the reconciler has seen it arrive in
+    /// Git, because a restore may have lost its record.
+    /// </summary>
+    public bool MustArrive { get; init; }
+
+    /// <summary>The type of <see cref="OperationRequest.Parameters"/>; null if the target and the ID say everything.</summary>
+    public virtual Type? ParametersType => null;
+
+    /// <summary>The field of <c>spec.parameters</c> that has the parameters, such as <c>groupReset</c>.</summary>
+    public string ParametersField =>
+        string.Concat(name.Split('-').Select((word, i) => i == 0 ? word : char.ToUpperInvariant(word[0]) + word[1..]));
 
     /// <summary>
     /// Whether an interrupted operation sends its write again, because the server has no evidence of it. A running
@@ -50,31 +63,24 @@ public class OperationType(string name)
     public static OperationType? Of(KafkaOperation record) =>
         Registered.FirstOrDefault(type => type.Name == record.Spec.Type);
 
-    /// <summary>Returns whether a change of the live resource would still advance such a request.</summary>
-    public virtual bool IsRequested(KafkaOperation record, KubeObject live) => false;
-
-    /// <summary>Returns the operations that are requested or must be completed, each with another target.</summary>
-    public virtual IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed) => [];
-
-    /// <summary>Returns the key of another record that <see cref="FindDue"/> reads; null if it reads none.</summary>
-    public virtual ObjectKey? FindInputRecord(KubeObject live, ObservedState observed) => null;
+    /// <summary>Returns what a resource requests now, including the requests that already have a result.</summary>
+    /// <param name="resource">The live resource. A type that <see cref="MustArrive"/> also gets manifests.</param>
+    public virtual IEnumerable<OperationRequest> FindRequests(KubeObject resource, ObservedState observed) => [];
 
     /// <summary>Returns what an approval on the resource must name for this operation; null if none applies.</summary>
     public virtual string? ResultToApprove(KafkaOperation record) => null;
 
-    /// <summary>Returns the result of an operation that is no longer due, or null while it is unknown.</summary>
-    public virtual OperationResult? Conclude(KafkaOperation record, KubeObject live, ObservedState observed) => null;
+    /// <summary>Returns the result of an operation that its resource no longer requests.</summary>
+    /// <returns>Null while the result is unknown, or if only the step of the operation can end it.</returns>
+    public virtual OperationResult? Conclude(KafkaOperation record, KubeObject live, ObservedState observed) =>
+        OperationResult.Stopped(record, $"{record.Resource} no longer requested it");
 
-    /// <summary>Returns the result of an operation whose resource no longer exists.</summary>
-    public virtual OperationResult ConcludeWithoutResource(KafkaOperation record)
-    {
-        // Only a type that can be canceled always stores its start before its first write.
-        var hasNoEffect = record.IsWaiting && IsCancelable;
-        return new(
-            hasNoEffect ? OperationPhase.Withdrawn : OperationPhase.Unconfirmed,
-            $"{record.Resource} was deleted"
-        );
-    }
+    /// <summary>Returns the result of an operation whose resource no longer exists, or null if its step finds it.</summary>
+    public virtual OperationResult? ConcludeWithoutResource(KafkaOperation record) =>
+        OperationResult.Stopped(record, $"{record.Resource} was deleted") with
+        {
+            MustSettle = false,
+        };
 
     /// <summary>Returns the reason and the message of an unfinished record. By default, they are those of the resource.</summary>
     public virtual (string Reason, string Message)? ProgressOf(KafkaOperation record, KubeObject live)
@@ -90,17 +96,42 @@ public class OperationType(string name)
     internal virtual IEnumerable<FollowUp> ListFollowUps(KafkaOperation record) => [];
 
     /// <summary>Returns the commit that has requested an operation of a manifest, or null if it is unknown.</summary>
-    internal virtual string? FindCommit(DueOperation operation, KubeObject live, ObservedState observed) =>
+    internal virtual string? FindCommit(KubeObject live, ObservedState observed) =>
         observed.ViewsOf<AppliedManifest>().GetValueOrDefault(ResourceKinds.ResourceOf(live.Key))
             is { ChangedIn.Length: > 0 } unstored
             ? unstored.ChangedIn
             : AppliedManifest.LastChangeOf(live);
 
-    /// <summary>Returns the path of an annotation for <see cref="DueOperation.RequestPath"/>; null if Git has it.</summary>
+    /// <summary>Returns the path of an annotation for <see cref="OperationRequest.Path"/>; null if Git has it.</summary>
     private protected static string? FindManualAnnotation(KubeObject live, string name) =>
         $"metadata.annotations[{name}]" is var path && FieldOwners.IsKeyAppliedByUs(live, path) ? null : path;
 
     /// <summary>Returns the observed records of this type for a resource, oldest first.</summary>
     public IEnumerable<KafkaOperation> RecordsOf(KubeObject live, ObservedState observed) =>
-        ResourceOperations.Of(live, observed).Where(record => record.Spec.Type == name);
+        OperationIndex.RecordsOf(live, observed).Where(record => record.Spec.Type == name);
+
+    /// <summary>Returns the observed records of this type that a step must still advance, oldest first.</summary>
+    public IEnumerable<KafkaOperation> UnfinishedOf(KubeObject live, ObservedState observed) =>
+        RecordsOf(live, observed).Where(record => !record.IsFinished);
+
+    /// <summary>Returns the request of a state that a recreated resource does not continue.</summary>
+    private protected OperationRequest RequestOfState(KubeObject live, string target, string description) =>
+        new(this, ResourceKinds.ResourceOf(live.Key), OperationIndex.ServerOf(live), target, Id: "")
+        {
+            Description = description,
+            Server = live.Uid,
+            ResourceUid = live.Uid,
+        };
+}
+
+/// <summary>An operation whose step reads parameters from the spec of its record. The CRD has their schema.</summary>
+public class OperationType<TParameters>(string name) : OperationType(name)
+    where TParameters : class
+{
+    public override Type ParametersType => typeof(TParameters);
+
+    /// <exception cref="InvalidOperationException">The record has no such parameters.</exception>
+    public TParameters ParametersOf(KafkaOperation record) =>
+        record.Spec.Parameters?.At(ParametersField)?.Deserialize<TParameters>(ResourceJson.Options)
+        ?? throw new InvalidOperationException($"{record.Key} has no spec.parameters.{ParametersField}");
 }

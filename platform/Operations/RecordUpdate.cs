@@ -7,4 +7,11 @@ public sealed record RecordUpdate(KafkaOperation Record, KafkaOperationStatus St
 {
     /// <summary>The result to store and publish instead; null if the operation continues.</summary>
     public OperationResult? Result { get; init; }
+
+    public static RecordUpdate Finish(KafkaOperation record, OperationResult result) =>
+        new(record, record.Status) { Result = result };
+
+    /// <summary>Returns false while a step may still store another result.</summary>
+    public bool IsDueAt(DateTimeOffset now) =>
+        Result is not { MustSettle: true } || now - Record.Status.UpdatedAt >= OperationResult.SettleDelay;
 }

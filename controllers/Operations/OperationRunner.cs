@@ -12,11 +12,12 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Operations;
 
 /// <summary>
-/// Surrounds one step of a change with the record of its operation. It runs nothing by itself: the planner decides that
-/// an operation is due, and the <see cref="ChangeRunner"/> repeats the step. Thread-safe. See decision 0079.
+/// Takes one step of an operation within a change, once its record is stored, approved and not canceled. The planner decides
+/// that an operation is due, and the <see cref="ChangeRunner"/> repeats the step. Thread-safe. See decision 0079.
 /// </summary>
-internal sealed class OperationTracker(
+internal sealed class OperationRunner(
     IKubernetesApi kubernetes,
+    OperationRecorder recorder,
     OperationStore store,
     WatchCaches caches,
     DeletionGate gate,
@@ -72,22 +73,9 @@ internal sealed class OperationTracker(
         if (record.Status.Phase != OperationPhase.Succeeded || record.Status.Change != run.Request.ChangeId)
             return;
 
-        var lines = (record.Status.Details ?? []).Prepend(record.Revision.Description);
+        var lines = (record.Status.Details ?? []).Prepend(record.Spec.Description);
         run.CompletedSteps.AddRange(lines.Except(run.CompletedSteps).ToList());
     }
-
-    /// <summary>Creates the record of a request that never runs.</summary>
-    /// <exception cref="KubernetesApiException">A conflict shows that the request has a record.</exception>
-    public Task SkipAsync(
-        ChangeRun run,
-        OperationRequest request,
-        KafkaOperationStatus result,
-        CancellationToken cancellationToken
-    ) =>
-        new TrackedOperation(store, new KafkaOperation { Spec = SpecOf(run, request), Status = result }).SaveAsync(
-            result,
-            cancellationToken
-        );
 
     /// <summary>Returns a wait that may outlast the timeout for a dependency.</summary>
     public StepResult.Requeue Wait(ChangeRun run, string reason, string message) =>
@@ -161,81 +149,44 @@ internal sealed class OperationTracker(
         CancellationToken cancellationToken
     )
     {
-        var key = request.Key.Under(request.Parent);
-        var doubt = request is { IsRemembered: true, IsHarmless: false }
-            ? await FindDoubtAsync(run, request, cancellationToken)
-            : null;
+        var doubt = request.Type.MustArrive ? await FindDoubtAsync(run, request, cancellationToken) : null;
+        var origin = OriginOf(run, request) with { Doubt = doubt };
         try
         {
-            if (await kubernetes.GetAsync(key, cancellationToken) is not { } live)
+            if (await recorder.OpenAsync(request, origin, run.Request.ChangeId, cancellationToken) is not { } operation)
             {
-                var first = request.ReportedResult ?? NewAttempt(null);
-                return await SaveAsync(new KafkaOperation { Spec = SpecOf(run, request), Status = first });
+                var key = request.FindRecordObject(recorder.Cached)?.Key ?? request.RecordKey();
+                return new StepResult.Requeue(RecordUnavailable, $"{key} is not a valid record; restore or delete it");
             }
 
-            if (KafkaOperation.Read(live) is not { } stored)
-                return new StepResult.Requeue(RecordUnavailable, $"{key} is not a valid record; restore or delete it");
-
-            stored = await store.PublishAsync(stored, cancellationToken);
-            if (request.IsConcludedBy(stored))
-                return Track(stored);
-
-            // Unless the request is another one, the record keeps the commit that made it.
-            var isEdited = stored.IsFinished || (stored.Revision.Hash != request.Hash && WillWrite(stored));
-            var revised = stored with
-            {
-                Status = stored.StatusFor(
-                    isEdited
-                        ? SpecOf(run, request).ToRevision()
-                        : stored.Revision with
-                        {
-                            Resource = $"{run.Desired.Key}",
-                            Parent = $"{request.Parent}",
-                        }
-                ),
-            };
-            if (isEdited || (doubt is not null && MayRepeat(stored)))
-                return await SaveAsync(stored with { Status = NewAttempt(revised) });
-
-            return Track(revised == stored ? stored : await store.WriteAsync(revised, cancellationToken));
+            if (doubt is not null && MayRepeat(operation.Record))
+                await operation.RequireApprovalAsync(doubt, cancellationToken);
+            return new Awaited<TrackedOperation>(operation);
         }
         catch (KubernetesApiException failure) when (failure.IsTypeUnavailable && failure.IsRejection)
         {
             return new StepResult.Requeue(
                 RecordUnavailable,
-                $"the worker cannot store {key}: {failure.Message}; check the roles and the quota for that kind"
+                $"the worker cannot store {request.RecordKey()}: {failure.Message}; check the roles and the quota for "
+                    + "that kind"
             );
-        }
-
-        // Neither an edit nor a revert ends a doubt about the history of an ID.
-        KafkaOperationStatus NewAttempt(KafkaOperation? previous) =>
-            new()
-            {
-                Attempt = previous is null ? 1 : previous.Status.Attempt + 1,
-                Revision = previous?.Status.Revision,
-                EndedApproval = previous?.Live?.Annotation(MetadataKeys.Approve),
-                Interrupted = previous is { IsRunning: true } ? true : previous?.Status.Interrupted,
-                ApprovalReason = previous?.Status.ApprovalReason ?? doubt ?? request.ApprovalReason,
-            };
-
-        Awaited<TrackedOperation> Track(KafkaOperation record) =>
-            new(new TrackedOperation(store, record, run.Request.ChangeId));
-
-        async Task<Awaited<TrackedOperation>> SaveAsync(KafkaOperation record)
-        {
-            var tracked = Track(record);
-            await tracked.Value.SaveAsync(record.Status, cancellationToken);
-            return tracked;
         }
     }
 
-    /// <summary>Returns whether the next step sends what the manifest requests now, which may be an edit.</summary>
-    private static bool WillWrite(KafkaOperation stored) =>
-        stored.IsWaiting || (OperationType.Of(stored) is { RepeatsWrite: true } && !stored.IsCancelRequested);
+    /// <summary>The change that applies an annotation of kubectl may have another cause.</summary>
+    private static RequestOrigin OriginOf(ChangeRun run, OperationRequest request) =>
+        request is not { Path: null, AutomaticReason: null } && run.Resource.Live is { } live
+            ? RequestOrigin.Of(request, live, ObservedState.Unknown)
+            : RequestOrigin.Of(run.Request.Cause);
 
     /// <summary>Returns whether an unfinished record would repeat its write if it came from a restore.</summary>
     private bool MayRepeat(KafkaOperation stored) =>
-        !_followed.ContainsKey(stored.Key) && !stored.NeedsApproval && WillWrite(stored);
+        !_followed.ContainsKey(stored.Key)
+        && !stored.NeedsApproval
+        && (
+            stored.IsWaiting
+            || (stored is { IsRunning: true, IsCancelRequested: false } && OperationType.Of(stored)!.RepeatsWrite)
+        );
 
     /// <summary>Returns why a request may have run although its record does not say so, or null.</summary>
     private async Task<string?> FindDoubtAsync(
@@ -252,23 +203,10 @@ internal sealed class OperationTracker(
             return "the reconciler has not seen it arrive, so it may have run before a restore or a rebuild";
 
         await caches.WaitForSyncAsync(cancellationToken);
-        var key = request.Key.Under(request.Parent);
+        var key = request.RecordKey();
         var isElsewhere = caches.Find(key.Type)?.Snapshot.Keys.Any(other => other.Name == key.Name && other != key);
         return isElsewhere == true
             ? "it has a record in another namespace"
             : migrations.Select(migration => migration.FindDoubt(request)).OfType<string>().FirstOrDefault();
-    }
-
-    private static KafkaOperationSpec SpecOf(ChangeRun run, OperationRequest request)
-    {
-        var cause = run.Request.Cause;
-        return request.ToSpec(run.Desired.Key) with
-        {
-            Cause = cause.Kind,
-            Commit = cause.IsCausedByCommit ? cause.Commit.Sha : null,
-            RequestedBy = cause.IsCausedByCommit
-                ? cause.Commit.DescribeAuthors()
-                : cause.Reason ?? string.Join(", ", cause.Managers),
-        };
     }
 }

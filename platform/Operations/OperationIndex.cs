@@ -1,0 +1,56 @@
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Operations;
+
+/// <summary>
+/// Finds observed records without a scan, because one commit can delay thousands of deletions, each of which looks up
+/// its records. Pure.
+/// </summary>
+public static class OperationIndex
+{
+    private static readonly ConditionalWeakTable<
+        ImmutableDictionary<ObjectKey, KubeObject>,
+        ILookup<string?, KubeObject>
+    > ByResource = [];
+
+    private static readonly ConditionalWeakTable<
+        ImmutableDictionary<ObjectKey, KubeObject>,
+        ILookup<ObjectKey, KubeObject>
+    > Successors = [];
+
+    /// <summary>Returns the resource in whose namespace the records of a resource are.</summary>
+    public static ResourceKey ServerOf(KubeObject live) =>
+        ResourceKinds.ParentOf(live) ?? ResourceKinds.ResourceOf(live.Key);
+
+    /// <summary>Returns the valid records of a resource, oldest first, without those of a predecessor with its name.</summary>
+    public static IEnumerable<KafkaOperation> RecordsOf(KubeObject live, ObservedState observed)
+    {
+        if (!observed.Objects.TryGetValue(ResourceType.KafkaOperations, out var records))
+            return [];
+        var index = ByResource.GetValue(records, all => all.Values.ToLookup(one => one.At("spec")?.Text("resource")));
+        return index[$"{ResourceKinds.ResourceOf(live.Key)}"]
+            .Where(record => (record.Label(KafkaOperation.ResourceUidLabel) ?? live.Uid) == live.Uid)
+            .OrderBy(record => record.At("metadata")?.Text("creationTimestamp"), StringComparer.Ordinal)
+            .ThenBy(record => OperationKey.SequenceOf(record.Key))
+            .ThenBy(record => record.Key)
+            .Select(KafkaOperation.Read)
+            .OfType<KafkaOperation>();
+    }
+
+    /// <summary>Returns the object of the latest record of a request, or null if none was observed.</summary>
+    public static KubeObject? FindLatest(ObjectKey first, ObservedState observed)
+    {
+        if (!observed.Objects.TryGetValue(ResourceType.KafkaOperations, out var records))
+            return null;
+        var successors = Successors.GetValue(records, all =>
+            all.Values.Where(record => record.Key.Name.Contains('.'))
+                .ToLookup(record => OperationKey.FirstOf(record.Key))
+        );
+        return successors[first].MaxBy(record => OperationKey.SequenceOf(record.Key))
+            ?? records.GetValueOrDefault(first);
+    }
+}
