@@ -53,7 +53,7 @@ internal static class CrdSchema
     /// </summary>
     private static JsonObject NotYetObserved() => new() { ["observedGeneration"] = -1 };
 
-    private static JsonObject ToOpenApi(SchemaNode node, string description, JsonNode? defaultValue)
+    public static JsonObject ToOpenApi(SchemaNode node, string description, JsonNode? defaultValue)
     {
         var json = new JsonObject();
         if (description.Length > 0)

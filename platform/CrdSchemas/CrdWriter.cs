@@ -42,7 +42,8 @@ public static class CrdWriter
         var schema = CrdSchema.Root(KindSchema.Of(OperationKind.Instance));
         var properties = schema["properties"]!;
         properties["status"]!.AsObject().Remove("default");
-        properties["spec"]!["description"] = "The request as it was first made. It is immutable.";
+        properties["spec"]!["description"] = "The request. It is immutable.";
+        properties["spec"]!["properties"]!["parameters"] = ParametersSchema();
         properties["spec"]!["x-kubernetes-validations"] = new JsonArray(
             new JsonObject
             {
@@ -53,8 +54,7 @@ public static class CrdWriter
         );
         properties["history"] = new JsonObject
         {
-            ["description"] =
-                "The revoked credentials and earlier rotations of a user, as JSON. Only the type user-history has it.",
+            ["description"] = "The revoked credentials of a user, as JSON. Only the type user-history has it.",
             ["type"] = "string",
         };
         properties[KafkaOperation.CanceledByField] = new JsonObject
@@ -63,6 +63,23 @@ public static class CrdWriter
             ["type"] = "string",
         };
         return schema;
+    }
+
+    private static JsonObject ParametersSchema()
+    {
+        var fields =
+            from type in OperationType.Registered.Distinct()
+            where type.ParametersType is not null
+            let node = SchemaReflection.Of(type.ParametersType!)
+            select new SchemaProperty(
+                type.ParametersField,
+                node,
+                false,
+                null,
+                $"The parameters of the type {type.Name}."
+            );
+        var parameters = new SchemaNode.Object([.. fields]);
+        return CrdSchema.ToOpenApi(parameters, "What the operation runs with, in the field of its type.", null);
     }
 
     private static JsonObject Definition(ResourceKind kind, JsonObject schema) =>

@@ -38,7 +38,7 @@ internal static class SchemaReflection
             _ when type == typeof(bool) => new SchemaNode.Boolean(),
             _ when type == typeof(Quantity) => new SchemaNode.Quantity((int?)Length(property).Max ?? MaxQuantityLength),
             _ when type == typeof(ConfigValue) => new SchemaNode.Setting(),
-            _ when type == typeof(FreeFormObject) => new SchemaNode.FreeForm(),
+            _ when type == typeof(FreeFormObject) || type == typeof(JsonElement) => new SchemaNode.FreeForm(),
             _ when type == typeof(DateTimeOffset) => new SchemaNode.Time(),
             { IsEnum: true } => new SchemaNode.Text(EnumNames(type, property), null, Bounds.None),
             _ when TypeArgument(type, typeof(IReadOnlyDictionary<,>), 1) is { } value => new SchemaNode.Map(

@@ -32,7 +32,7 @@ public sealed record KafkaOperation
     public KafkaOperationStatus Status { get; init; } = new();
 
     /// <summary>
-    /// The revoked credentials and earlier rotations of a user, as JSON. The field is beside the spec, which is
+    /// The revoked credentials of a user, as JSON. The field is beside the spec, which is
     /// immutable, and the status, which backup tools such as Velero do not restore.
     /// </summary>
     [JsonIgnore]

@@ -22,8 +22,7 @@ public sealed record KafkaOperationSpec
     [Description("What the operation does.")]
     public string Description { get; init; } = "";
 
-    /// <summary>See <see cref="OperationType{TParameters}.ParametersOf"/>.</summary>
-    [Description("What the operation runs with, in the field of its type.")]
+    /// <summary>The schema has one field for each type. See <see cref="OperationType{TParameters}.ParametersOf"/>.</summary>
     public JsonElement? Parameters { get; init; }
 
     [Description("A hash of the parameters of the request.")]

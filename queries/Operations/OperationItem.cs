@@ -21,7 +21,7 @@ public sealed class OperationItem(KafkaOperation operation)
 
     public string Request => operation.Spec.Request;
 
-    public string Description => operation.Revision.Description;
+    public string Description => operation.Spec.Description;
 
     /// <summary>Spelled as in the record.</summary>
     public string Phase => operation.Status.Phase.ToString();
@@ -34,11 +34,11 @@ public sealed class OperationItem(KafkaOperation operation)
 
     public DateTimeOffset Since => operation.Status.Since;
 
-    public string Cause => operation.Revision.Cause;
+    public string Cause => operation.Spec.Cause;
 
-    public string? Commit => operation.Revision.Commit;
+    public string? Commit => operation.Commit;
 
-    public string? RequestedBy => operation.Revision.RequestedBy is { Length: > 0 } requester ? requester : null;
+    public string? RequestedBy => operation.Spec.RequestedBy is { Length: > 0 } requester ? requester : null;
 
     public string? ApprovedBy => operation.Status.ApprovedBy;
 
