@@ -103,7 +103,8 @@ public sealed record OperationRequest(
         record.Spec.Hash != Hash
         || (Parameters is not null && record.Spec.Parameters is null)
         || record.Resource != Resource
-        || record.Parent != Parent;
+        || record.Parent != Parent
+        || Type.DiffersBesideHash(this, record);
 
     /// <summary>Returns the spec of a new record.</summary>
     /// <exception cref="InvalidOperationException">The server is unknown.</exception>

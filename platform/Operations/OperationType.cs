@@ -92,6 +92,9 @@ public class OperationType(string name)
             : null;
     }
 
+    /// <summary>Returns whether a request has edited a parameter of a record that the hash omits.</summary>
+    internal virtual bool DiffersBesideHash(OperationRequest request, KafkaOperation record) => false;
+
     /// <summary>Lists what a waiting operation writes once a plan has applied its server. Default none.</summary>
     internal virtual IEnumerable<FollowUp> ListFollowUps(KafkaOperation record) => [];
 

@@ -49,7 +49,9 @@ public static class RecordPlanning
             return Finish(type.ConcludeWithoutResource(record));
         if (type.FindRequests(live, observed).FirstOrDefault(request => request.Identifies(record)) is not { } own)
             return Finish(type.Conclude(record, live, observed));
-        if (FindEnd(record, own) is { } end)
+        // A change compares such a record with the manifest. The live resource can differ from it, for example in how it
+        // writes a number, and would then end each record that the change creates.
+        if (!type.MustArrive && FindEnd(record, own) is { } end)
             return Finish(end);
 
         var status = WithProgress(record.Status, own);
