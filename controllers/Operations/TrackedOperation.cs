@@ -90,10 +90,35 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
         );
     }
 
-    public Task ApplyAsync(RecordUpdate update, CancellationToken cancellationToken) =>
-        update.Result is { } result
-            ? FinishAsync(result.Phase, result.Message, cancellationToken)
-            : SaveAsync(update.Status, cancellationToken);
+    /// <summary>
+    /// Withdraws the record in favor of the next one. If the server may have a write, the next record inherits that doubt,
+    /// so that the request does not end as unconfirmed before its correction has run.
+    /// </summary>
+    public Task ReplaceAsync(CancellationToken cancellationToken)
+    {
+        var isInterrupted = Record.IsRunning || Status.Interrupted == true;
+        var message = OperationResult.Replaced.Message;
+        return SaveAsync(
+            Status with
+            {
+                Phase = OperationPhase.Withdrawn,
+                Interrupted = isInterrupted ? true : null,
+                Reason = null,
+                Message = isInterrupted ? $"{message}, but the server may have applied this attempt" : message,
+                Unpublished = true,
+            },
+            cancellationToken
+        );
+    }
+
+    public Task ApplyAsync(RecordUpdate update, CancellationToken cancellationToken)
+    {
+        if (update.Result is not { } result)
+            return SaveAsync(update.Status, cancellationToken);
+        return result == OperationResult.Replaced
+            ? ReplaceAsync(cancellationToken)
+            : FinishAsync(result.Phase, result.Message, cancellationToken);
+    }
 
     /// <summary>Stores a wait or progress, at a limited rate.</summary>
     public Task ReportAsync(string reason, string message, CancellationToken cancellationToken) =>

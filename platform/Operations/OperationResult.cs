@@ -9,6 +9,10 @@ public sealed record OperationResult(OperationPhase Phase, string? Message = nul
 
     public static OperationResult Succeeded { get; } = new(OperationPhase.Succeeded);
 
+    /// <summary>The result of a record whose request continues in the next one.</summary>
+    public static OperationResult Replaced { get; } =
+        Withdrawn("its request was edited, and another record replaces this one");
+
     /// <summary>Whether the result counts only once no worker has written the record for <see cref="SettleDelay"/>.</summary>
     public bool MustSettle { get; init; }
 

@@ -26,6 +26,7 @@ public static class RecordPlanning
             ?? new KafkaOperationStatus
             {
                 Attempt = (earlier?.Attempt ?? 0) + 1,
+                Interrupted = earlier?.Interrupted,
                 ApprovalReason = earlier?.ApprovalReason ?? origin.Doubt ?? request.ApprovalReason,
             };
         var record = new KafkaOperation
@@ -87,9 +88,11 @@ public static class RecordPlanning
         if (record.ResourceUid is { } uid && uid != request.ResourceUid)
             return request.Type.ConcludeWithoutResource(record);
         // A running operation completes with the parameters that it has started with.
-        return record.IsWaiting && request.DiffersFrom(record)
-            ? OperationResult.Stopped(record, "its request was edited, and another record replaces this one")
-            : null;
+        if (!record.IsWaiting || !request.DiffersFrom(record))
+            return null;
+        return record.IsCancelRequested
+            ? OperationResult.Stopped(record, "its request was edited")
+            : OperationResult.Replaced;
     }
 
     private static KafkaOperationStatus WithProgress(KafkaOperationStatus status, OperationRequest request)
