@@ -3,6 +3,7 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
@@ -149,6 +150,14 @@ internal sealed class OperationRunner(
         CancellationToken cancellationToken
     )
     {
+        // After a rename, the old change waits until its resource is deleted. Both would replace each other's record.
+        if (
+            request.Type.MustArrive
+            && run.Resource.Live is { } live
+            && Declarations.ReadServerObject(live)?.IsYielding() == true
+        )
+            return Wait(run, "Progressing", $"another resource takes over request {request.Id}");
+
         var doubt = request.Type.MustArrive ? await FindDoubtAsync(run, request, cancellationToken) : null;
         var origin = OriginOf(run, request) with { Doubt = doubt };
         try
