@@ -111,7 +111,7 @@ internal sealed class ConnectorController(
 
         var record = OffsetRequests.FindRecord(connector, observed);
         if (record is not null)
-            OperationTracker.ListResult(run, record);
+            OperationRunner.ListResult(run, record);
 
         try
         {

@@ -2,10 +2,8 @@ using GitOpsKafka.Controllers.Migrations.Connectors;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Controllers.Connectors;
 
@@ -13,16 +11,16 @@ namespace GitOpsKafka.Controllers.Connectors;
 /// Keeps the record of a requested restart. A crash between the restart and its result repeats the restart, which
 /// affects only what has failed again. Thread-safe.
 /// </summary>
-internal sealed class ConnectorRestarter(IKubernetesApi kubernetes, OperationTracker operations)
+internal sealed class ConnectorRestarter(OperationRecorder recorder, OperationRunner operations)
 {
-    /// <summary>Adds the current record of the request, from which the planner decides.</summary>
+    /// <summary>Adds the latest record of the request, from which the planner decides.</summary>
     public async Task<ObservedState> ObserveAsync(
         ChangeRun run,
         ObservedState observed,
         CancellationToken cancellationToken
     ) =>
         ConnectorRestarts.RequestOf(run.Desired, run.Resource.Live) is { } request
-        && await kubernetes.GetAsync(request.Key.Under(request.Parent), cancellationToken) is { } record
+        && await recorder.ReadLatestAsync(request, cancellationToken) is { } record
             ? observed.With(record)
             : observed;
 
@@ -42,7 +40,7 @@ internal sealed class ConnectorRestarter(IKubernetesApi kubernetes, OperationTra
         }
 
         var isWritten = false;
-        request = request with { ReportedResult = HandledRequestLoop.FindResult(request, run.Resource.Live) };
+        request = request with { KnownResult = HandledRequestLoop.FindResult(request, run.Resource.Live) };
         var (step, _) = await operations.AdvanceAsync(run, request, TakeStepAsync, cancellationToken);
         return step ?? (isWritten ? null : new StepResult.Replan());
 

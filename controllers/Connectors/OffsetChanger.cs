@@ -21,28 +21,31 @@ namespace GitOpsKafka.Controllers.Connectors;
 internal sealed class OffsetChanger(
     IKubernetesApi kubernetes,
     IConnectApiProvider connects,
-    OperationTracker operations
+    OperationRecorder recorder,
+    OperationRunner operations
 )
 {
     private static readonly JsonElement Null = JsonElement.Parse("null");
 
-    /// <summary>Adds the Connect cluster and the current record of the request, from which the planner decides.</summary>
+    /// <summary>Adds the Connect cluster and the latest record of the request, from which the planner decides.</summary>
     public async Task<ObservedState> ObserveAsync(
         KafkaConnector connector,
         ObservedState observed,
         CancellationToken cancellationToken
     )
     {
-        if (connector.Spec.Offsets is null)
+        if (connector.Spec.Offsets is not { } offsets)
             return observed;
         if (await kubernetes.GetAsync(ResourceKinds.ObjectOf(connector.ConnectKey), cancellationToken) is { } connect)
             observed = observed.With(connect);
         if (
-            OffsetRequests.RequestOf(connector, observed) is { } request
-            && await kubernetes.GetAsync(request.Key.Under(request.Parent), cancellationToken) is { } record
+            OffsetRequests.RequestOf(connector, offsets, observed) is { Server: not null } request
+            && await recorder.ReadLatestAsync(request, cancellationToken) is { } record
+            && KafkaOperation.Read(record) is not { Status.Phase: OperationPhase.Withdrawn }
         )
             return observed.With(record);
 
+        // The request may have a result under another address of the Connect cluster.
         var @namespace = connector.ConnectKey.Namespace;
         var records = await kubernetes.ListAsync(ResourceType.KafkaOperations, @namespace, null, cancellationToken);
         return records.Items.Aggregate(observed, (known, other) => known.With(other));
@@ -61,17 +64,23 @@ internal sealed class OffsetChanger(
         var observed = await ObserveAsync(connector, ObservedState.Unknown, cancellationToken);
         if (
             !OffsetRequests.IsSkipped(offsets, live)
-            || OffsetRequests.RequestOf(connector, observed) is not { } request
-            || observed
-                .Objects.GetValueOrDefault(ResourceType.KafkaOperations, [])
-                .ContainsKey(request.Key.Under(request.Parent))
+            || OffsetRequests.RequestOf(connector, offsets, observed) is not { Server: not null } request
+            || request.FindRecordObject(observed) is not null
             || OffsetRequests.FindRecord(connector, observed) is not null
         )
             return null;
 
         try
         {
-            await operations.SkipAsync(run, request, OffsetRequests.Skipped, cancellationToken);
+            await recorder.OpenAsync(
+                request with
+                {
+                    KnownResult = OffsetRequests.Skipped,
+                },
+                RequestOrigin.Of(run.Request.Cause),
+                run.Request.ChangeId,
+                cancellationToken
+            );
             return null;
         }
         catch (KubernetesApiException outdated) when (outdated.IsConflict)
@@ -89,11 +98,12 @@ internal sealed class OffsetChanger(
     )
     {
         var connector = (KafkaConnector)run.Desired.Value;
-        if (OffsetRequests.RequestOf(connector, observed) is not { } request)
+        var request = OffsetRequests.RequestOf(connector, connector.Spec.Offsets!, observed);
+        if (request.Server is null)
             return new StepResult.Requeue("ClusterNotFound", $"{connector.ConnectKey} is missing or invalid");
 
         var view = observed.Connectors[connector.ConnectKey].GetValueOrDefault(connector.ConnectorName);
-        request = request with { ReportedResult = HandledRequestLoop.FindResult(request, run.Resource.Live) };
+        request = request with { KnownResult = HandledRequestLoop.FindResult(request, run.Resource.Live) };
         var (step, _) = await operations.AdvanceAsync(run, request, TakeStepAsync, cancellationToken);
         return step ?? new StepResult.Replan();
 
@@ -111,21 +121,24 @@ internal sealed class OffsetChanger(
                 return new StepResult.Replan();
             }
 
+            // A record that Connect keeps rejecting stays running, and must not send offsets that were corrected since.
+            if (request.DiffersFrom(operation.Record))
+            {
+                await operation.ReplaceAsync(cancellationToken);
+                return new StepResult.Replan();
+            }
+
             if (await prepare() is { } wait)
                 return wait;
 
-            await ApplyAsync(connector, operation, cancellationToken);
+            await ApplyAsync(operation, cancellationToken);
             return new StepResult.Replan();
         }
     }
 
-    private async Task ApplyAsync(
-        KafkaConnector connector,
-        TrackedOperation operation,
-        CancellationToken cancellationToken
-    )
+    private async Task ApplyAsync(TrackedOperation operation, CancellationToken cancellationToken)
     {
-        var request = connector.Spec.Offsets!;
+        var request = OffsetRequests.Instance.ParametersOf(operation.Record);
         List<ConnectorOffset>? offsets =
             request.Action == OffsetAction.Reset
                 ? null
@@ -143,8 +156,8 @@ internal sealed class OffsetChanger(
         try
         {
             await connects
-                .For(connector.ConnectKey)
-                .ChangeOffsetsAsync(connector.ConnectorName, offsets, cancellationToken);
+                .For(operation.Record.Parent)
+                .ChangeOffsetsAsync(operation.Record.Spec.Target, offsets, cancellationToken);
         }
         catch (Exception failure) when (isFirst && ChangesNothing(failure))
         {

@@ -1,5 +1,5 @@
-using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.Groups;
@@ -8,5 +8,5 @@ namespace GitOpsKafka.Controllers.Groups;
 internal static class GroupModule
 {
     public static IServiceCollection AddGroupModule(this IServiceCollection services) =>
-        services.AddKindController<GroupController>().AddBackgroundStep<OffsetResetter>();
+        services.AddKindController<GroupController>().AddSingleton<OffsetResetter>().AddLoop<AbandonedResetLoop>();
 }

@@ -7,7 +7,6 @@ using GitOpsKafka.Observers.Groups;
 using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -19,10 +18,10 @@ namespace GitOpsKafka.Controllers.Groups;
 /// </summary>
 internal sealed class OffsetResetter(
     IKafkaAdminProvider kafka,
-    OperationTracker operations,
+    OperationRunner operations,
     DeletionGate gate,
     TimeProvider time
-) : IBackgroundStep
+)
 {
     public const string GroupActive = nameof(GroupActive);
 
@@ -32,14 +31,6 @@ internal sealed class OffsetResetter(
     /// <summary>How long a reset waits for a topic or a partition, which the same commit may create.</summary>
     private static readonly TimeSpan PartitionTimeout = TimeSpan.FromMinutes(5);
 
-    /// <summary>After this time, no write of an interrupted reset is still on its way to Kafka.</summary>
-    private static readonly TimeSpan WriteTimeout = TimeSpan.FromMinutes(2);
-
-    public OperationType Type => GroupResets.Instance;
-
-    public Task ContinueAsync(TrackedOperation operation, ObservedState cached, CancellationToken cancellationToken) =>
-        ResumeAsync(operation, operation.Record.Parent, cancellationToken);
-
     /// <returns>Either the result of the step, or the finished record, or neither if there is no reset.</returns>
     public async Task<(StepResult? Step, KafkaOperation? Finished)> AdvanceAsync(
         ChangeRun run,
@@ -47,62 +38,100 @@ internal sealed class OffsetResetter(
     )
     {
         var group = (KafkaGroup)run.Desired.Value;
-        if (group.Spec.OffsetReset is not { } reset)
+        if (group.Spec.OffsetReset is null)
             return default;
 
         var cluster = await kafka.For(group.ClusterKey).DescribeClusterAsync(cancellationToken);
-        var request = GroupResets.RequestOf(group, cluster.ClusterId) with
-        {
-            ReportedResult = GroupResets.FindReported(group, run.Resource.Live),
-        };
+        var request = GroupResets.RequestOf(group, cluster.ClusterId, run.Resource.Live);
         return await operations.AdvanceAsync(run, request, TakeStepAsync, cancellationToken);
 
         async Task<StepResult> TakeStepAsync(TrackedOperation operation)
         {
-            var (status, now) = (operation.Status, time.GetUtcNow());
-            try
-            {
-                if (operation.Record.IsRunning)
-                    await ResumeAsync(operation, group.ClusterKey, cancellationToken);
-                else if (reset.HasExpired(now))
-                    await operation.FinishAsync(
-                        OperationPhase.Expired,
-                        $"its last day was {reset.Until}",
-                        cancellationToken
-                    );
-                else if (status.Reason == GroupStatus.InvalidReset && now - status.Since > PartitionTimeout)
-                    await operation.FinishAsync(OperationPhase.Rejected, status.Message, cancellationToken);
-                else
-                    return await StartAsync(run, operation, cancellationToken);
-            }
-            catch (ServerApiException invalid) when (invalid.Reason == GroupStatus.InvalidReset)
-            {
-                if (ResetTargets.IsMissingPartition(invalid))
-                    return operations.Wait(run, GroupStatus.InvalidReset, invalid.Message);
-                await operation.FinishAsync(OperationPhase.Rejected, invalid.Message, cancellationToken);
-            }
+            if (operation.Record.IsWaiting)
+                return await TryStartAsync(run, operation, cancellationToken);
 
+            // The record may name the cluster as it was called before a rename.
+            await ResumeAsync(operation, group.ClusterKey, cancellationToken);
             return operation.Record.IsRunning
                 ? operations.Wait(run, "Progressing", "waiting to find out whether Kafka applies the canceled reset")
                 : new StepResult.Replan();
         }
     }
 
-    private async Task<StepResult> StartAsync(
+    /// <summary>Finishes a running reset as its offsets show, or postpones it if Kafka has not received it.</summary>
+    public async Task ResumeAsync(TrackedOperation operation, ResourceKey cluster, CancellationToken cancellationToken)
+    {
+        if (operation.Status.ReadState<ResetRecord>() is not { } started)
+        {
+            await operation.FinishAsync(
+                OperationPhase.Unconfirmed,
+                "its record lacks the offsets that would show its result",
+                cancellationToken
+            );
+            return;
+        }
+
+        var position = await kafka
+            .For(cluster)
+            .DescribeGroupPositionAsync(operation.Record.Spec.Target, started.IsShareGroup, cancellationToken);
+
+        // A postponed reset would be canceled immediately, although Kafka may still receive its write.
+        var mustWait =
+            operation.Record.IsCancelRequested
+            && time.GetUtcNow() - operation.Status.Since < OperationResult.SettleDelay;
+        if (ResetEvidence.Of(started, position) is { } state)
+            await FinishAsync(operation, state, cancellationToken);
+        else if (!mustWait)
+            await operation.PostponeAsync(cancellationToken);
+    }
+
+    /// <summary>Starts a waiting reset, unless it has expired or is invalid.</summary>
+    private async Task<StepResult> TryStartAsync(
         ChangeRun run,
         TrackedOperation operation,
         CancellationToken cancellationToken
     )
     {
-        var group = (KafkaGroup)run.Desired.Value;
-        var reset = group.Spec.OffsetReset!;
-        var admin = kafka.For(group.ClusterKey);
-        if (await ConfirmMovesAsync(run, group, cancellationToken) is not { } moves)
+        var reset = GroupResets.Instance.ParametersOf(operation.Record);
+        var (status, now) = (operation.Status, time.GetUtcNow());
+        try
+        {
+            if (reset.HasExpired(now))
+                await operation.FinishAsync(
+                    OperationPhase.Expired,
+                    $"its last day was {reset.Until}",
+                    cancellationToken
+                );
+            else if (status.Reason == GroupStatus.InvalidReset && now - status.Since > PartitionTimeout)
+                await operation.FinishAsync(OperationPhase.Rejected, status.Message, cancellationToken);
+            else
+                return await StartAsync(run, operation, reset, cancellationToken);
+        }
+        catch (ServerApiException invalid) when (invalid.Reason == GroupStatus.InvalidReset)
+        {
+            if (ResetTargets.IsMissingPartition(invalid))
+                return operations.Wait(run, GroupStatus.InvalidReset, invalid.Message);
+            await operation.FinishAsync(OperationPhase.Rejected, invalid.Message, cancellationToken);
+        }
+
+        return new StepResult.Replan();
+    }
+
+    private async Task<StepResult> StartAsync(
+        ChangeRun run,
+        TrackedOperation operation,
+        OffsetReset reset,
+        CancellationToken cancellationToken
+    )
+    {
+        var group = operation.Record.Spec.Target;
+        var admin = kafka.For(operation.Record.Parent);
+        if (await ConfirmMovesAsync(run, admin, group, reset, cancellationToken) is not { } moves)
             return WaitForMembers(run, group);
 
         // This reset overwrites the marks that show the result of an interrupted one.
         foreach (var interrupted in await operations.FindRunningAsync(operation.Record, cancellationToken))
-            await ResumeAsync(interrupted, group.ClusterKey, cancellationToken);
+            await ResumeAsync(interrupted, operation.Record.Parent, cancellationToken);
 
         var previous = moves
             .Where(move => move.From is not null && !reset.ShareGroup)
@@ -112,7 +141,7 @@ internal sealed class OffsetResetter(
             );
         if (
             previous.Count > 0
-            && !await admin.TrySetGroupOffsetsAsync(group.GroupId, isShareGroup: false, previous, cancellationToken)
+            && !await admin.TrySetGroupOffsetsAsync(group, isShareGroup: false, previous, cancellationToken)
         )
             return WaitForMembers(run, group);
 
@@ -123,7 +152,7 @@ internal sealed class OffsetResetter(
         );
         try
         {
-            if (await admin.TrySetGroupOffsetsAsync(group.GroupId, reset.ShareGroup, targets, cancellationToken))
+            if (await admin.TrySetGroupOffsetsAsync(group, reset.ShareGroup, targets, cancellationToken))
             {
                 await FinishAsync(operation, ResetState.Applied, cancellationToken);
                 return new StepResult.Replan();
@@ -144,7 +173,9 @@ internal sealed class OffsetResetter(
     /// <returns>Null if the group has members.</returns>
     private async Task<ImmutableArray<OffsetMove>?> ConfirmMovesAsync(
         ChangeRun run,
-        KafkaGroup group,
+        IKafkaAdmin admin,
+        string group,
+        OffsetReset reset,
         CancellationToken cancellationToken
     )
     {
@@ -160,28 +191,11 @@ internal sealed class OffsetResetter(
 
         async Task<ImmutableArray<OffsetMove>?> ResolveAsync()
         {
-            var admin = kafka.For(group.ClusterKey);
-            var reset = group.Spec.OffsetReset!;
-            var position = await admin.DescribeGroupPositionAsync(group.GroupId, reset.ShareGroup, cancellationToken);
+            var position = await admin.DescribeGroupPositionAsync(group, reset.ShareGroup, cancellationToken);
             return position.HasMembers
                 ? null
                 : (await ResetTargets.ResolveAsync(admin, reset, position, cancellationToken)).Moves;
         }
-    }
-
-    private async Task ResumeAsync(TrackedOperation operation, ResourceKey cluster, CancellationToken cancellationToken)
-    {
-        var started = operation.Status.ReadState<ResetRecord>()!;
-        var position = await kafka
-            .For(cluster)
-            .DescribeGroupPositionAsync(operation.Record.Spec.Target, started.IsShareGroup, cancellationToken);
-
-        // A postponed reset would be canceled immediately, although Kafka may still receive its write.
-        var mustWait = operation.Record.IsCancelRequested && time.GetUtcNow() - operation.Status.Since < WriteTimeout;
-        if (ResetEvidence.Of(started, position) is { } state)
-            await FinishAsync(operation, state, cancellationToken);
-        else if (!mustWait)
-            await operation.PostponeAsync(cancellationToken);
     }
 
     private static Task FinishAsync(
@@ -196,10 +210,10 @@ internal sealed class OffsetResetter(
             cancellationToken
         );
 
-    private StepResult.Requeue WaitForMembers(ChangeRun run, KafkaGroup group) =>
+    private StepResult.Requeue WaitForMembers(ChangeRun run, string group) =>
         operations.Wait(
             run,
             GroupActive,
-            $"waiting for the members of group {group.GroupId} to leave; stop its consumers until the reset is applied"
+            $"waiting for the members of group {group} to leave; stop its consumers until the reset is applied"
         );
 }

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Operations;
 
@@ -12,30 +10,32 @@ public static class ApprovalPreview
 {
     public static IEnumerable<string> Of(Plan plan, ObservedState observed) =>
         from change in plan.Changes
-        where change.Blocked is null && change.Desired is not null
-        from effect in change.Effects.OfType<IOneTimeEffect>()
-        let reason = FindReason(change.Desired!, effect.Request, plan, observed)
+        from request in ManifestRequests.PendingIn(change, observed)
+        let reason = FindReason(change.Desired!, request, plan, observed)
         where reason is not null
-        select $"{change.Key}: request {effect.Request} needs an approval, because {reason}; see 'gitopskafka operations'";
+        select $"{change.Key}: request {request.Id} needs an approval, because {reason}; see 'gitopskafka operations'";
 
-    private static string? FindReason(DesiredResource desired, string request, Plan plan, ObservedState observed)
+    private static string? FindReason(
+        DesiredResource desired,
+        OperationRequest request,
+        Plan plan,
+        ObservedState observed
+    )
     {
-        var operation = observed
-            .Objects.GetValueOrDefault(ResourceType.KafkaOperations, [])
-            .Values.Select(KafkaOperation.Read)
-            .FirstOrDefault(other => other?.Spec.Request == request && other.Resource == desired.Key);
-
-        // The next attempt inherits the reason, but not the approval.
-        if (operation is not null)
+        // The name of a record is unknown while its server has no resource.
+        var record = request.FindRecord(observed)
+            ?? request.Type.RecordsOf(desired.Manifest, observed).LastOrDefault(request.Identifies);
+        if (record is not null)
         {
-            var isOpen = operation is { NeedsApproval: true } or { IsFinished: true, IsFinal: false };
-            return isOpen ? operation.Status.ApprovalReason : null;
+            // The next record inherits the reason, but not the approval.
+            var hasSuccessor = record.IsFinished
+                ? !request.IsConcludedBy(record)
+                : record.IsWaiting && request.DiffersFrom(record);
+            return hasSuccessor || record.NeedsApproval ? record.Status.ApprovalReason : null;
         }
 
-        return
-            ResourceKinds.ParentOf(desired.Manifest) is { } parent
-            && plan.Changes.Any(change => change.Key == parent && change.Operation == ChangeOperation.Create)
-            ? $"it comes with {parent}, as it would in a rebuild"
+        return plan.Changes.Any(change => change.Key == request.Parent && change.Operation == ChangeOperation.Create)
+            ? $"it comes with {request.Parent}, as it would in a rebuild"
             : null;
     }
 }

@@ -98,6 +98,12 @@ public sealed record OperationRequest(
         && record is not null
         && (record.IsFinal || (record.Status.Phase == OperationPhase.Rejected && record.Spec.Hash == Hash));
 
+    /// <summary>Returns whether neither an observed record nor the known result concludes the request.</summary>
+    public bool IsPending(ObservedState observed) =>
+        FindRecord(observed) is { } record
+            ? !IsConcludedBy(record)
+            : KnownResult?.Phase is null or OperationPhase.Running;
+
     /// <summary>Returns whether the spec of a record no longer says what is requested.</summary>
     public bool DiffersFrom(KafkaOperation record) =>
         record.Spec.Hash != Hash

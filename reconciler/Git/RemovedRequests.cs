@@ -36,10 +36,10 @@ internal sealed class RemovedRequests(GitSourceOptions options)
     }
 
     private static IEnumerable<Request> RequestsIn(Revision head) =>
-        from kind in DeclaredRequest.Kinds
+        from kind in ManifestRequests.Kinds
         from desired in head.OfKind(kind.Name)
-        let request = DeclaredRequest.In(desired)
-        where request is { Id.Length: > 0 }
+        from request in ManifestRequests.In(desired)
+        where request.Id.Length > 0
         let file = Path.GetFileName(desired.Location).Split(':')[0]
         select new Request(desired.Key, request.Id, RenderMarker.IsMarkerName(file) ? "" : request.Target);
 

@@ -117,9 +117,9 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
     /// requested it. The restart may have lost its event, and the clients are stopped while it waits.
     /// </summary>
     public bool IsInheritedRequest(Change change) =>
-        change is { IsInProgress: true, Blocked: null, Failure: null }
+        change is { IsInProgress: true, Failure: null }
         && !_changes.ContainsKey(change.Key)
-        && change.Effects.Any(effect => effect is IOneTimeEffect);
+        && ManifestRequests.PendingIn(change, _observed).Any();
 
     /// <summary>
     /// Returns whether a change is due only because an unrelated commit gave it another id, although its block is

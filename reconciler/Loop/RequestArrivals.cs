@@ -11,14 +11,14 @@ namespace GitOpsKafka.Reconciler.Loop;
 /// </summary>
 internal sealed class RequestArrivals
 {
-    private readonly HashSet<DeclaredRequest> _mayHaveRun = [];
+    private readonly HashSet<RequestKey> _mayHaveRun = [];
     private ObservedState _observed = ObservedState.Unknown;
     private Revision? _revision;
     private bool _hasReadHead;
 
     public void Update(Revision revision, ObservedState observed)
     {
-        foreach (var kind in DeclaredRequest.Kinds)
+        foreach (var kind in ManifestRequests.Kinds)
         {
             if (!ReferenceEquals(revision, _revision))
                 AddDeclared(revision, kind.Name, observed);
@@ -31,16 +31,15 @@ internal sealed class RequestArrivals
                     && UnmanagedResources.IsUnmanaged(after)
                     && ResourceKinds.ParentOf(after) is not null
                     && UnmanagedResources.DesiredOf(after) is { } desired
-                    && DeclaredRequest.In(desired) is { } request
                 )
-                    _mayHaveRun.Add(request);
+                    _mayHaveRun.UnionWith(RequestsIn(desired));
             }
         }
 
         foreach (var (_, _, live) in ChangesOf(ResourceType.KafkaOperations, observed))
         {
             if (live is not null && KafkaOperation.Read(live) is { Spec.Remembered: true, IsFinal: true } record)
-                _mayHaveRun.Add(new DeclaredRequest(record.Parent, record.Spec.Target, record.Spec.Request));
+                _mayHaveRun.Add(new RequestKey(record.Parent, record.Spec.Target, record.Spec.Request));
         }
 
         // The last valid commit of a restored source can precede requests that have run.
@@ -51,25 +50,23 @@ internal sealed class RequestArrivals
 
     public bool HasNewRequest(Change change) =>
         change is { Blocked: null, Desired: { } desired }
-        && DeclaredRequest.In(desired) is { } request
-        && !_mayHaveRun.Contains(request);
+        && RequestsIn(desired).ToList() is { Count: > 0 } requests
+        && !_mayHaveRun.Overlaps(requests);
 
-    private void AddDeclared(Revision revision, string kind, ObservedState observed)
-    {
-        foreach (var desired in revision.OfKind(kind))
-        {
-            // A server that is added with a request may have a history in another installation.
-            if (
-                DeclaredRequest.In(desired) is { } request
-                && (
-                    !_hasReadHead
-                    || revision.ReturnedRequests.Contains(desired.Key)
-                    || observed.Find(ResourceKinds.ObjectOf(request.Parent)) is null
-                )
-            )
-                _mayHaveRun.Add(request);
-        }
-    }
+    private static IEnumerable<RequestKey> RequestsIn(DesiredResource desired) =>
+        ManifestRequests.In(desired).Select(request => new RequestKey(request.Parent, request.Target, request.Id));
+
+    private void AddDeclared(Revision revision, string kind, ObservedState observed) =>
+        _mayHaveRun.UnionWith(
+            from desired in revision.OfKind(kind)
+            from request in RequestsIn(desired)
+            where
+                !_hasReadHead
+                || revision.ReturnedRequests.Contains(desired.Key)
+                // A server that is added with a request may have a history in another installation.
+                || observed.Find(ResourceKinds.ObjectOf(request.Parent)) is null
+            select request
+        );
 
     private IEnumerable<(ObjectKey Key, KubeObject? Before, KubeObject? After)> ChangesOf(
         ResourceType type,
@@ -79,4 +76,7 @@ internal sealed class RequestArrivals
             _observed.Objects.GetValueOrDefault(type, []),
             observed.Objects.GetValueOrDefault(type, [])
         );
+
+    /// <summary>It names the resource of the server, whose identity may still be unknown.</summary>
+    private sealed record RequestKey(ResourceKey Parent, string Target, string Id);
 }

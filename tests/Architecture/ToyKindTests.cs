@@ -89,11 +89,17 @@ public sealed class ToyKindTests : IAsyncLifetime, IDisposable
         await CreateAsync();
 
         await DecideFlashAsync("first", KafkaOperation.CancelAnnotation, "true", "Canceled");
-        await DecideFlashAsync("second", MetadataKeys.Approve, "banner-flash=second until 2099-01-01", "Succeeded");
+        var hash = OperationRequest.HashOf(new BannerFlash.Parameters { Text = "Welcome" })[..6];
+        await DecideFlashAsync(
+            "second",
+            MetadataKeys.Approve,
+            $"banner-flash=second@{hash} until 2099-01-01",
+            "Succeeded"
+        );
 
         var approval = await _wait.EventAsync<PlatformEvent.OperationDecided>(found => found.Decision == "Approved");
         Assert.StartsWith("field manager ada approved it", approval.Message, StringComparison.Ordinal);
-        Assert.Equal("second", Assert.Single(_platform.Boards.Flashes));
+        Assert.Equal("second: Welcome", Assert.Single(_platform.Boards.Flashes));
     }
 
     private async Task DecideFlashAsync(string id, string annotation, string value, string result)

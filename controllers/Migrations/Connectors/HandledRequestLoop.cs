@@ -7,7 +7,6 @@ using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
@@ -17,13 +16,13 @@ namespace GitOpsKafka.Controllers.Migrations.Connectors;
 /// Converts the handled requests that 0.2.0 listed in the status of a connector or a mirror to records, and then removes
 /// them from that status. An existing record stays as it is.
 /// </summary>
-internal sealed class HandledRequestLoop(IKubernetesApi kubernetes, OperationStore store, StatusWriter status)
-    : ControlLoop
+internal sealed class HandledRequestLoop(OperationRecorder recorder, StatusWriter status) : ControlLoop
 {
     private const string Offsets = "offsetRequests";
     private const string Restart = "restartedFor";
 
     private static readonly TimeSpan ConnectCheckInterval = TimeSpan.FromSeconds(30);
+    private static readonly RequestOrigin Origin = RequestOrigin.Automatic("the migration of a status");
 
     public override LoopSettings Settings { get; } =
         new(
@@ -46,10 +45,10 @@ internal sealed class HandledRequestLoop(IKubernetesApi kubernetes, OperationSto
     public static KafkaOperationStatus? FindResult(OperationRequest request, KubeObject? live)
     {
         var succeeded = new KafkaOperationStatus { Phase = OperationPhase.Succeeded };
-        if (request.Key.Type == ConnectorRestarts.Type)
-            return live?.Status.Text(Restart) == request.Key.Request ? succeeded : null;
+        if (request.Type == ConnectorRestarts.Instance)
+            return live?.Status.Text(Restart) == request.Id ? succeeded : null;
 
-        return ReadOffsets(live).Find(handled => handled.Id == request.Key.Request) switch
+        return ReadOffsets(live).Find(handled => handled.Id == request.Id) switch
         {
             null => null,
             { Applied: true } => succeeded,
@@ -66,9 +65,9 @@ internal sealed class HandledRequestLoop(IKubernetesApi kubernetes, OperationSto
 
         foreach (var request in requests)
         {
-            var record = new KafkaOperation { Spec = SpecOf(request, live), Status = FindResult(request, live)! };
-            if (await kubernetes.GetAsync(record.Key, cancellationToken) is null)
-                await new TrackedOperation(store, record).SaveAsync(record.Status, cancellationToken);
+            var handled = request with { KnownResult = FindResult(request, live) };
+            if (await recorder.ReadLatestAsync(handled, cancellationToken) is null)
+                await recorder.OpenAsync(handled, Origin, changeId: null, cancellationToken);
         }
 
         await status.WriteOrConflictAsync(live, WithoutRequests(live), cancellationToken);
@@ -86,7 +85,7 @@ internal sealed class HandledRequestLoop(IKubernetesApi kubernetes, OperationSto
             return null;
 
         List<OperationRequest> requests = [];
-        if (live.Status.Text(Restart) is { } value)
+        if (live.Status.Text(Restart) is { Length: > 0 } value)
             requests.Add(ConnectorRestarts.RequestOf(ResourceKinds.ResourceOf(live.Key), connect, value));
         foreach (var id in ReadOffsets(live).Select(handled => handled.Id))
         {
@@ -94,29 +93,17 @@ internal sealed class HandledRequestLoop(IKubernetesApi kubernetes, OperationSto
                 return null;
 
             // The parameters are known only while the spec has the request.
-            var isCurrent = connector.Spec.Offsets?.Id == id;
-            var requester = isCurrent
-                ? connector
-                : connector with
-                {
-                    Spec = connector.Spec with { Offsets = new() { Id = id } },
-                };
-            if (OffsetRequests.RequestOf(requester, observed) is not { } request)
+            var current = connector.Spec.Offsets?.Id == id ? connector.Spec.Offsets : null;
+            var request = OffsetRequests.RequestOf(connector, current ?? new OffsetRequest { Id = id }, observed);
+            if (request.Server is null)
                 return null;
 
             var description = $"change the offsets of connector {connector.ConnectorName} ({id})";
-            requests.Add(isCurrent ? request : request with { Hash = "", Description = description });
+            requests.Add(current is null ? request with { Parameters = null, Description = description } : request);
         }
 
         return requests;
     }
-
-    private static KafkaOperationSpec SpecOf(OperationRequest request, KubeObject live) =>
-        request.ToSpec(ResourceKinds.ResourceOf(live.Key)) with
-        {
-            Cause = "automatic",
-            RequestedBy = "the migration of a status",
-        };
 
     /// <summary>The conditions of a block and of a rejection have their own writers.</summary>
     private static JsonObject WithoutRequests(KubeObject live)

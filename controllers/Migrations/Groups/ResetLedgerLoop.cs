@@ -14,11 +14,12 @@ namespace GitOpsKafka.Controllers.Migrations.Groups;
 /// Converts each entry of a <see cref="ResetLedger"/> to a record, and then deletes the ledger. A record needs the
 /// cluster ID, which a ledger does not have, so a ledger stays until the resource of its cluster reports that ID.
 /// </summary>
-internal sealed class ResetLedgerLoop(IKubernetesApi kubernetes, WatchCaches caches, OperationStore store)
+internal sealed class ResetLedgerLoop(IKubernetesApi kubernetes, WatchCaches caches, OperationRecorder recorder)
     : ControlLoop,
         IRecordMigration
 {
     private static readonly TimeSpan ClusterCheckInterval = TimeSpan.FromSeconds(30);
+    private static readonly RequestOrigin Origin = RequestOrigin.Automatic("the migration of a reset ledger");
 
     public override LoopSettings Settings { get; } = new("migrate", ResourceType.ConfigMaps) { IsSequential = true };
 
@@ -29,15 +30,15 @@ internal sealed class ResetLedgerLoop(IKubernetesApi kubernetes, WatchCaches cac
     /// <remarks>A ledger of another cluster counts too, because that cluster may have been renamed.</remarks>
     public string? FindDoubt(OperationRequest request)
     {
-        if (request.Key.Type != GroupResets.Type)
+        if (request.Type != GroupResets.Instance)
             return null;
 
         var doubts =
             from live in caches.Find(ResourceType.ConfigMaps)?.Snapshot.Values ?? []
             where live.Key.Namespace == request.Parent.Namespace && ResetLedger.IsLedger(live)
-            where ResetLedger.GroupOf(live) == request.Key.Target
+            where ResetLedger.GroupOf(live) == request.Target
             let ledger = ResetLedger.Read(live)
-            where ledger is null || ledger.Entries.Any(entry => entry.Id == request.Key.Request)
+            where ledger is null || ledger.Entries.Any(entry => entry.Id == request.Id)
             select ledger is null
                 ? $"{live.Key} has earlier resets of the group, and cannot be parsed"
                 : $"{live.Key} has it for {ledger.Cluster}";
@@ -52,12 +53,8 @@ internal sealed class ResetLedgerLoop(IKubernetesApi kubernetes, WatchCaches cac
 
         foreach (var entry in ledger.Entries)
         {
-            var record = new KafkaOperation
-            {
-                Spec = SpecOf(ledger, entry.Id, clusterId, item.Observed),
-                Status = entry.ToStatus(),
-            };
-            if (!await TryStoreAsync(record, cancellationToken))
+            var request = RequestOf(ledger, entry.Id, clusterId, item.Observed);
+            if (!await TryStoreAsync(request, entry.ToStatus(), cancellationToken))
                 return LoopResult.Retry;
         }
 
@@ -68,26 +65,39 @@ internal sealed class ResetLedgerLoop(IKubernetesApi kubernetes, WatchCaches cac
         return LoopResult.Done;
     }
 
-    /// <summary>Stores the record, or its result in a record that could otherwise start the reset again.</summary>
-    /// <returns>False if an invalid object has the name of the record.</returns>
-    private async Task<bool> TryStoreAsync(KafkaOperation record, CancellationToken cancellationToken)
+    /// <summary>Stores the result in the waiting record of the request or in a new one, unless it has started.</summary>
+    /// <returns>False if an invalid object has the name of the latest record.</returns>
+    private async Task<bool> TryStoreAsync(
+        OperationRequest request,
+        KafkaOperationStatus result,
+        CancellationToken cancellationToken
+    )
     {
-        if (await kubernetes.GetAsync(record.Key, cancellationToken) is { } live)
+        var record = new KafkaOperation { Spec = request.ToSpec(Origin), Status = result };
+        if (await recorder.ReadLatestAsync(request, cancellationToken) is { } live)
         {
-            if (KafkaOperation.Read(live) is not { } stored)
+            if (KafkaOperation.Read(live) is not { } latest)
                 return false;
-            if (stored.IsRunning || stored.IsFinal)
+            if (latest.IsRunning || latest.IsFinal)
                 return true;
-            var status = record.Status with { Attempt = stored.Status.Attempt, Revision = stored.Status.Revision };
-            record = stored with { Status = status };
+            record = latest.IsWaiting
+                ? latest with
+                {
+                    Status = result with { Attempt = latest.Status.Attempt },
+                }
+                : record with
+                {
+                    Status = result with { Attempt = latest.Status.Attempt + 1 },
+                    Sequence = latest.Sequence + 1,
+                };
         }
 
-        await new TrackedOperation(store, record).SaveAsync(record.Status, cancellationToken);
+        await recorder.Track(record).SaveAsync(record.Status, cancellationToken);
         return true;
     }
 
-    /// <summary>A ledger has no resource and no target, so only a live request provides them.</summary>
-    private static KafkaOperationSpec SpecOf(ResetLedger ledger, string id, string clusterId, ObservedState observed)
+    /// <summary>A ledger has no resource and no parameters, so only a live request provides them.</summary>
+    private static OperationRequest RequestOf(ResetLedger ledger, string id, string clusterId, ObservedState observed)
     {
         var group = observed
             .OfType(GroupKind.Instance.Type)
@@ -96,20 +106,13 @@ internal sealed class ResetLedgerLoop(IKubernetesApi kubernetes, WatchCaches cac
             .FirstOrDefault(found =>
                 found.Spec.OffsetReset?.Id == id && found.GroupId == ledger.Group && found.ClusterKey == ledger.Cluster
             );
-        var request = group is null ? null : GroupResets.RequestOf(group, clusterId);
-        return new KafkaOperationSpec
+        if (group is not null)
+            return GroupResets.RequestOf(group, clusterId, live: null);
+
+        return new OperationRequest(GroupResets.Instance, ledger.Cluster, ledger.Cluster, ledger.Group, id)
         {
-            Type = GroupResets.Type,
+            Description = $"reset the offsets of group {ledger.Group} ({id})",
             Server = clusterId,
-            Target = ledger.Group,
-            Request = id,
-            Description = request?.Description ?? $"reset the offsets of group {ledger.Group} ({id})",
-            Hash = request?.Hash ?? "",
-            Resource = $"{group?.Key ?? ledger.Cluster}",
-            Parent = $"{ledger.Cluster}",
-            Cause = "automatic",
-            RequestedBy = "the migration of a reset ledger",
-            Remembered = true,
         };
     }
 }

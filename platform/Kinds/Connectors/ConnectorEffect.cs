@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules;
 
@@ -53,9 +52,7 @@ public abstract record ConnectorEffect : Effect
     /// <summary>Changes the offsets of a stopped connector.</summary>
     /// <param name="Request">The ID of the request.</param>
     /// <param name="Partitions">The number of offsets to alter; null to delete all offsets.</param>
-    public sealed record ChangeConnectorOffsets(string Connector, string Request, int? Partitions)
-        : ConnectorEffect,
-            IOneTimeEffect
+    public sealed record ChangeConnectorOffsets(string Connector, string Request, int? Partitions) : ConnectorEffect
     {
         public override string Describe() =>
             (Partitions is { } count ? $"alter {Print.Count(count, "offset")}" : "reset all offsets")

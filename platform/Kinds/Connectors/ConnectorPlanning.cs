@@ -41,7 +41,7 @@ internal static class ConnectorPlanning
         if (policy.IsReadOnly)
             return policy.Plan(difference, Observe(difference, connector, view));
 
-        var restartRequest = ConnectorRestarts.FindDue(difference.Desired, observed)?.Key.Request;
+        var restartRequest = ConnectorRestarts.FindDue(difference.Desired, observed)?.Id;
         ImmutableArray<Effect> effects = offsets is null
             ? [.. PlanEffects(difference, connector, view, restartRequest)]
             : [.. PlanOffsetChange(difference, connector, view, offsets)];

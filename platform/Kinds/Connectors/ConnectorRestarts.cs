@@ -11,12 +11,14 @@ public sealed class ConnectorRestarts() : OperationType(Type)
 {
     public const string Type = "connector-restart";
 
-    public static ConnectorRestarts Instance { get; } = new();
+    public static ConnectorRestarts Instance { get; } = new() { IsRemembered = true };
 
     public override string WayOut => $"To withdraw it, remove the annotation {NodeAnnotations.RestartReason}.";
 
-    public override bool IsRequested(KafkaOperation record, KubeObject live) =>
-        live.Annotation(NodeAnnotations.RestartReason) == record.Spec.Request;
+    public override IEnumerable<OperationRequest> FindRequests(KubeObject resource, ObservedState observed) =>
+        !resource.IsTerminating && resource.Annotation(NodeAnnotations.RestartReason) is { Length: > 0 } value
+            ? [RequestOf(ResourceKinds.ResourceOf(resource.Key), Dependencies.Of(resource), value)]
+            : [];
 
     /// <summary>Returns the request of the annotation, from Git or set with kubectl, or null if there is none.</summary>
     public static OperationRequest? RequestOf(DesiredResource desired, KubeObject? live) =>
@@ -24,27 +26,25 @@ public sealed class ConnectorRestarts() : OperationType(Type)
             desired.Value.Metadata.Annotations.GetValueOrDefault(NodeAnnotations.RestartReason)
             ?? live?.Annotation(NodeAnnotations.RestartReason)
         )
-            is { } value
+            is { Length: > 0 } value
             ? RequestOf(desired.Key, Dependencies.Of(desired.Manifest), value)
             : null;
 
     public static OperationRequest RequestOf(ResourceKey resource, ResourceKey connect, string value) =>
-        new(new OperationKey(Type, $"{connect}", $"{resource}", value), connect, $"restart {resource}")
+        new(Instance, resource, connect, $"{resource}", value)
         {
-            IsRemembered = true,
-            IsHarmless = true,
+            Description = $"restart {resource}",
+            Server = $"{connect}",
         };
 
     /// <summary>Returns whether the request of the live resource has a final result.</summary>
     internal static bool IsHandled(Resource resource, ObservedState observed) =>
         observed.FindIfObserved(ResourceKinds.ObjectOf(resource.Key)) is { } live
-        && live.Annotation(NodeAnnotations.RestartReason) is { } value
-        && RequestOf(resource.Key, Dependencies.Of(live), value).FindRecord(observed) is { IsFinal: true };
+        && Instance.FindRequests(live, observed).Any(request => !request.IsPending(observed));
 
     /// <summary>Returns the request that a change must apply, or null.</summary>
     public static OperationRequest? FindDue(DesiredResource desired, ObservedState observed) =>
-        RequestOf(desired, observed.Find(desired.Manifest.Key)) is { } request
-        && !request.IsConcludedBy(request.FindRecord(observed))
+        RequestOf(desired, observed.Find(desired.Manifest.Key)) is { } request && request.IsPending(observed)
             ? request
             : null;
 }

@@ -9,37 +9,46 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
 /// <summary>Relates the request in <c>spec.offsets</c> to its <see cref="KafkaOperation"/>. Pure.</summary>
-public sealed class OffsetRequests() : OperationType(Type), IDeclaredOperation
+public sealed class OffsetRequests() : OperationType<OffsetRequest>(Type)
 {
     public const string Type = "connector-offsets";
 
-    public static OffsetRequests Instance { get; } = new() { IsCancelable = true, RepeatsWrite = true };
+    public static OffsetRequests Instance { get; } =
+        new()
+        {
+            IsCancelable = true,
+            IsRemembered = true,
+            MustArrive = true,
+            RepeatsWrite = true,
+        };
 
     /// <summary>The result of a request that <see cref="IsSkipped"/>.</summary>
     public static KafkaOperationStatus Skipped { get; } =
         new() { Phase = OperationPhase.Skipped, Message = "the resource was created with it" };
 
-    public DeclaredRequest? RequestIn(Resource resource) =>
-        resource is KafkaConnector { Spec.Offsets: { } request } connector
-            ? new(connector.ConnectKey, connector.ConnectorName, request.Id)
-            : null;
-
-    public override bool IsRequested(KafkaOperation record, KubeObject live) =>
-        ForeignFields.RemoveFrom(live).At("spec", "offsets")?.Text("id") == record.Spec.Request;
-
-    /// <returns>Null if there is no request, or if the Connect cluster was not observed or is unreadable.</returns>
-    public static OperationRequest? RequestOf(KafkaConnector connector, ObservedState observed)
+    /// <summary>It parses only a connector that has a request, because the reconciler passes every manifest.</summary>
+    public override IEnumerable<OperationRequest> FindRequests(KubeObject resource, ObservedState observed)
     {
-        if (connector.Spec.Offsets is not { } request || ServerOf(connector, observed) is not { } server)
-            return null;
+        if (
+            resource.IsTerminating
+            || resource.At("spec", "offsets") is null
+            || LiveRelatedResources.Read(ForeignFields.RemoveFrom(resource))
+                is not KafkaConnector { Spec.Offsets: { } offsets } connector
+        )
+            return [];
 
-        var key = new OperationKey(Type, server, connector.ConnectorName, request.Id);
-        return new OperationRequest(key, connector.ConnectKey, EffectOf(connector, request).Describe())
-        {
-            Hash = OperationRequest.HashOf(request),
-            IsRemembered = true,
-        };
+        var isSkipped = IsSkipped(offsets, observed.FindIfObserved(resource.Key));
+        return [RequestOf(connector, offsets, observed) with { KnownResult = isSkipped ? Skipped : null }];
     }
+
+    /// <returns>A request without a server if the Connect cluster was not observed or is unreadable.</returns>
+    public static OperationRequest RequestOf(KafkaConnector connector, OffsetRequest offsets, ObservedState observed) =>
+        new(Instance, connector.Key, connector.ConnectKey, connector.ConnectorName, offsets.Id)
+        {
+            Description = EffectOf(connector, offsets).Describe(),
+            Server = ServerOf(connector, observed),
+            Parameters = offsets,
+        };
 
     /// <summary>
     /// Returns whether a resource is created with a request, which it skips so that a rebuilt platform starts its
@@ -48,24 +57,29 @@ public sealed class OffsetRequests() : OperationType(Type), IDeclaredOperation
     public static bool IsSkipped(OffsetRequest request, KubeObject? live) =>
         live is null || (live.Generation == 1 && live.At("spec", "offsets")?.Text("id") == request.Id);
 
-    /// <summary>Also finds a result from before the address of the Connect cluster was edited.</summary>
+    /// <summary>Returns the latest record, or a result from when the Connect cluster had another address.</summary>
     /// <returns>Null if there is no request, or if no record of it was observed.</returns>
     public static KafkaOperation? FindRecord(KafkaConnector connector, ObservedState observed)
     {
         if (connector.Spec.Offsets is not { } request)
             return null;
 
-        return RequestOf(connector, observed)?.FindRecord(observed)
-            ?? observed
-                .Objects.GetValueOrDefault(ResourceType.KafkaOperations, [])
-                .Values.Where(live => live.At("spec")?.Text("request") == request.Id)
-                .Select(KafkaOperation.Read)
-                .Where(record =>
-                    record is { IsFinal: true, Spec.Type: Type }
-                    && record.Spec.Target == connector.ConnectorName
-                    && record.Parent == connector.ConnectKey
-                )
-                .MinBy(record => record!.Key);
+        // An edit of the address withdraws a waiting record, which must not hide the result under the other address.
+        var latest = RequestOf(connector, request, observed).FindRecord(observed);
+        if (latest is { Status.Phase: not OperationPhase.Withdrawn })
+            return latest;
+
+        return observed
+            .Objects.GetValueOrDefault(ResourceType.KafkaOperations, [])
+            .Values.Where(live => live.At("spec")?.Text("request") == request.Id)
+            .Select(KafkaOperation.Read)
+            .Where(record =>
+                record is { IsFinal: true, Spec.Type: Type }
+                && record.Spec.Target == connector.ConnectorName
+                && record.Parent == connector.ConnectKey
+            )
+            .MinBy(record => record!.Key)
+            ?? latest;
     }
 
     /// <summary>Returns whether a change will apply a request. One that was added to a resource from Git never is.</summary>

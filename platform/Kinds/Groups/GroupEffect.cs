@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules;
 
@@ -29,10 +28,8 @@ public abstract record GroupEffect : Effect
                 : RiskClass.Safe;
     }
 
-    public sealed record ResetGroupOffsets(string Group, OffsetReset Reset) : GroupEffect, IOneTimeEffect
+    public sealed record ResetGroupOffsets(string Group, OffsetReset Reset) : GroupEffect
     {
-        string IOneTimeEffect.Request => Reset.Id;
-
         public override string Describe()
         {
             var targets = Reset.Topics.Select(topic =>

@@ -2,57 +2,70 @@ using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Groups;
 
 /// <summary>Relates the offset reset of a KafkaGroup to its <see cref="KafkaOperation"/>. Pure.</summary>
-public sealed class GroupResets() : OperationType(Type), IDeclaredOperation
+public sealed class GroupResets() : OperationType<OffsetReset>(Type)
 {
     public const string Type = "group-reset";
 
-    public static GroupResets Instance { get; } = new() { IsCancelable = true };
+    public static GroupResets Instance { get; } =
+        new()
+        {
+            IsCancelable = true,
+            IsRemembered = true,
+            MustArrive = true,
+        };
 
-    public DeclaredRequest? RequestIn(Resource resource) =>
-        resource is KafkaGroup { Spec.OffsetReset: { } reset } group
-            ? new(group.ClusterKey, group.GroupId, reset.Id)
-            : null;
+    /// <summary>It parses only a group that has a reset, because the reconciler passes every manifest.</summary>
+    public override IEnumerable<OperationRequest> FindRequests(KubeObject resource, ObservedState observed) =>
+        !resource.IsTerminating
+        && resource.At("spec", "offsetReset") is not null
+        && LiveRelatedResources.Read(ForeignFields.RemoveFrom(resource))
+            is KafkaGroup { Spec.OffsetReset: not null } group
+            ? [RequestOf(group, FindClusterId(group.ClusterKey, observed), observed.FindIfObserved(resource.Key))]
+            : [];
 
-    public override bool IsRequested(KafkaOperation record, KubeObject live) =>
-        live.At("spec", "offsetReset")?.Text("id") == record.Spec.Request;
+    /// <summary>Only the offsets in Kafka show the result of a running reset.</summary>
+    public override OperationResult? Conclude(KafkaOperation record, KubeObject live, ObservedState observed) =>
+        record.IsRunning ? null : base.Conclude(record, live, observed);
+
+    /// <inheritdoc cref="Conclude"/>
+    public override OperationResult? ConcludeWithoutResource(KafkaOperation record) =>
+        record.IsRunning ? null : base.ConcludeWithoutResource(record);
+
+    internal override bool DiffersBesideHash(OperationRequest request, KafkaOperation record) =>
+        request.Parameters is OffsetReset reset && reset.Until != ParametersOf(record).Until;
 
     /// <param name="group">A group that has a reset.</param>
-    public static OperationRequest RequestOf(KafkaGroup group, string clusterId)
+    /// <param name="clusterId">Null if it is unknown.</param>
+    /// <param name="live">The live resource, whose status has the result if the record is lost; null for none.</param>
+    public static OperationRequest RequestOf(KafkaGroup group, string? clusterId, KubeObject? live)
     {
         var reset = group.Spec.OffsetReset!;
-        var description = new GroupEffect.ResetGroupOffsets(group.GroupId, reset).Describe();
-        return new OperationRequest(new(Type, clusterId, group.GroupId, reset.Id), group.ClusterKey, description)
+        return new OperationRequest(Instance, group.Key, group.ClusterKey, group.GroupId, reset.Id)
         {
+            Description = new GroupEffect.ResetGroupOffsets(group.GroupId, reset).Describe(),
+            Server = clusterId,
+            Parameters = reset,
             Hash = HashOfTarget(reset),
-            IsRemembered = true,
+            KnownResult =
+                GroupStatus.Read(live)?.OffsetReset is { } reported && reported.Id == reset.Id
+                    ? new KafkaOperationStatus { Phase = PhaseOf(reported.State), Since = reported.Time }
+                    : null,
         };
     }
-
-    /// <summary>Returns the result that the status has for a reset without a record, or null.</summary>
-    public static KafkaOperationStatus? FindReported(KafkaGroup group, KubeObject? live) =>
-        GroupStatus.Read(live)?.OffsetReset is { } reported && reported.Id == group.Spec.OffsetReset!.Id
-            ? new KafkaOperationStatus { Phase = PhaseOf(reported.State), Since = reported.Time }
-            : null;
 
     /// <returns>Null if the resource of the cluster was not observed, or has not reported an ID.</returns>
     public static string? FindClusterId(ResourceKey cluster, ObservedState observed) =>
         (observed.ReadIfObserved(cluster) as IServerResource)?.Identity.ClusterId;
 
-    internal static bool IsPending(KafkaGroup group, KubeObject? live, ObservedState observed)
-    {
-        if (group.Spec.OffsetReset is null)
-            return false;
-
-        if (FindRequest(group, observed) is { } request && request.FindRecord(observed) is { } record)
-            return !request.IsConcludedBy(record);
-
-        return FindReported(group, live)?.Phase is null or OperationPhase.Running;
-    }
+    internal static bool IsPending(KafkaGroup group, KubeObject? live, ObservedState observed) =>
+        group.Spec.OffsetReset is not null
+        && RequestOf(group, FindClusterId(group.ClusterKey, observed), live).IsPending(observed);
 
     /// <summary>Blocks a change that gives an applied reset another target, because it would move no offset.</summary>
     internal static Change? BlockReuse(
@@ -65,10 +78,10 @@ public sealed class GroupResets() : OperationType(Type), IDeclaredOperation
         if (change is not { Blocked: null } || group.Spec.OffsetReset is not { } reset)
             return change;
 
-        var isReused =
-            FindRequest(group, observed) is { } request && request.FindRecord(observed) is { } record
-                ? record.HasResultOfOtherThan(request.Hash)
-                : !change.IsUnmanaged && HasOtherTarget(difference.Previous, reset);
+        var request = RequestOf(group, FindClusterId(group.ClusterKey, observed), difference.Live);
+        var isReused = request.FindRecord(observed) is { } record
+            ? record.HasResultOfOtherThan(request.Hash)
+            : !change.IsUnmanaged && HasOtherTarget(difference.Previous, reset);
         return isReused ? change with { Blocked = OperationRequest.DescribeReuse(reset.Id) } : change;
     }
 
@@ -96,9 +109,6 @@ public sealed class GroupResets() : OperationType(Type), IDeclaredOperation
             _ => OperationPhase.Unconfirmed,
         };
 
-    private static OperationRequest? FindRequest(KafkaGroup group, ObservedState observed) =>
-        FindClusterId(group.ClusterKey, observed) is { } clusterId ? RequestOf(group, clusterId) : null;
-
     /// <summary>An offline plan has no records.</summary>
     private static bool HasOtherTarget(KubeObject? live, OffsetReset reset) =>
         live is not null
@@ -109,7 +119,8 @@ public sealed class GroupResets() : OperationType(Type), IDeclaredOperation
         && earlier.Id == reset.Id
         && HashOfTarget(earlier) != HashOfTarget(reset);
 
-    private static string HashOfTarget(OffsetReset reset) =>
+    /// <summary>Another last day or another order of the topics is still the same reset.</summary>
+    internal static string HashOfTarget(OffsetReset reset) =>
         OperationRequest.HashOf(
             reset with
             {

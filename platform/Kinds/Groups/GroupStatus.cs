@@ -28,7 +28,7 @@ public static class GroupStatus
     )
     {
         // The planner cannot block an edit that arrives while the reset is running.
-        var isReused = finished?.HasResultOfOtherThan(GroupResets.RequestOf(group, finished.Spec.Server).Hash) == true;
+        var isReused = finished?.HasResultOfOtherThan(GroupResets.HashOfTarget(group.Spec.OffsetReset!)) == true;
         var reset = finished is null || isReused ? null : GroupResets.ResultOf(finished, Read(live)?.OffsetReset);
         Health health = reset?.State switch
         {

@@ -23,7 +23,7 @@ internal static class MirrorPlanning
         }
 
         var connectors = MirrorConnectors.Of(mirror, connection);
-        var restartRequest = ConnectorRestarts.FindDue(difference.Desired, observed)?.Key.Request;
+        var restartRequest = ConnectorRestarts.FindDue(difference.Desired, observed)?.Id;
         var effects = new List<Effect>();
         var external = ExternalDifferences.None;
         foreach (var connector in connectors)

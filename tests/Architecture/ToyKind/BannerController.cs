@@ -16,7 +16,7 @@ internal sealed class BannerController(
     DeletionGate gate,
     StatusWriter status,
     NoticeBoards boards,
-    OperationTracker operations
+    OperationRunner operations
 ) : DependentController(resources, cache)
 {
     public override string Kind => Banner.KindName;

@@ -1,36 +1,50 @@
+using System.ComponentModel;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Architecture.ToyKind;
 
 /// <summary>An operation that exists only in these tests. It flashes a banner once for each approved ID.</summary>
-internal sealed class BannerFlash() : OperationType("banner-flash")
+internal sealed class BannerFlash() : OperationType<BannerFlash.Parameters>("banner-flash")
 {
-    public static BannerFlash Instance { get; } = new() { IsCancelable = true };
+    public static BannerFlash Instance { get; } =
+        new()
+        {
+            IsCancelable = true,
+            IsRemembered = true,
+            MustArrive = true,
+        };
 
-    public override bool IsRequested(KafkaOperation record, KubeObject live) =>
-        live.At("spec")?.Text("flash") == record.Spec.Request;
+    public override IEnumerable<OperationRequest> FindRequests(KubeObject resource, ObservedState observed)
+    {
+        if (resource.At("spec")?.Text("flash") is not { } id)
+            yield break;
+
+        var banner = ResourceJson.Read<Banner>(resource.Json);
+        yield return new OperationRequest(this, banner.Key, banner.ClusterKey, banner.Metadata.Name, id)
+        {
+            Description = $"flash {id}",
+            Server = "board",
+            Parameters = new Parameters { Text = banner.Spec.Text },
+            ApprovalReason = "a flash distracts the readers",
+        };
+    }
 
     /// <returns>Null if nothing is left to do.</returns>
     public async Task<StepResult?> AdvanceAsync(
         ChangeRun run,
-        OperationTracker operations,
+        OperationRunner operations,
         NoticeBoards boards,
         CancellationToken cancellationToken
     )
     {
-        var banner = (Banner)run.Desired.Value;
-        if (banner.Spec.Flash is not { } id)
+        if (FindRequests(run.Desired.Manifest, ObservedState.Unknown).SingleOrDefault() is not { } request)
             return null;
 
-        var key = new OperationKey(Name, "board", banner.Metadata.Name, id);
-        var request = new OperationRequest(key, banner.ClusterKey, $"flash {id}")
-        {
-            IsRemembered = true,
-            ApprovalReason = "a flash distracts the readers",
-        };
         return (await operations.AdvanceAsync(run, request, FlashAsync, cancellationToken)).Step;
 
         async Task<StepResult> FlashAsync(TrackedOperation operation)
@@ -42,9 +56,15 @@ internal sealed class BannerFlash() : OperationType("banner-flash")
             }
 
             await operations.StartAsync(operation, state: null, cancellationToken);
-            boards.Flashes.Enqueue(id);
+            boards.Flashes.Enqueue($"{operation.Record.Spec.Request}: {ParametersOf(operation.Record).Text}");
             await operation.FinishAsync(OperationPhase.Succeeded, message: null, cancellationToken);
             return new StepResult.Replan();
         }
+    }
+
+    internal sealed record Parameters
+    {
+        [Description("The text to flash.")]
+        public string Text { get; init; } = "";
     }
 }

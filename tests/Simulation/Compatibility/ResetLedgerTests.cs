@@ -68,6 +68,25 @@ public sealed class ResetLedgerTests
             Assert.Equal(("GroupReady", Untouched), (group.Reason, group.Offsets));
         });
 
+    [Fact]
+    public void Ledger_gives_a_withdrawn_reset_another_record() =>
+        Run(async group =>
+        {
+            group.StartMember();
+            await group.PushAsync(Reset("first"));
+            await WaitAsync(group);
+            await group.CommitAsync("");
+            await WaitAsync(group);
+            group.StopMember();
+
+            await CreateLedgerAsync(group, "legacy", Resets);
+            await WaitAsync(group);
+            await group.CommitAsync(Reset("first"));
+
+            Assert.Equal(["first Succeeded", "first Withdrawn", "late Expired"], RecordsOf(group));
+            Assert.Equal(("GroupReady", Untouched), (group.Reason, group.Offsets));
+        });
+
     [Theory]
     [InlineData("renamed", Resets)]
     [InlineData("legacy", "edited")]

@@ -298,8 +298,33 @@ public sealed class OffsetRequestTests : ServiceScenario
             await Platform.WaitAsync(minutes: 10);
 
             Assert.Equal(("3", "RUNNING"), (Offsets, Connect.Connectors[Import.Name].State));
-            Assert.Equal(2, Assert.Single(EventsOf<PlatformEvent.OperationDecided>(Import)).Attempt);
+            Assert.Equal(
+                ["1 Withdrawn", "2 Succeeded"],
+                EventsOf<PlatformEvent.OperationDecided>(Import).Select(found => $"{found.Attempt} {found.Decision}")
+            );
             await AssertReasonAsync(Import, "Ready", "ConnectorReady");
+        });
+
+    [Fact]
+    public void Running_record_of_release_0_2_continues_in_a_record_with_parameters() =>
+        Platform.Run(async () =>
+        {
+            var api = Platform.Environment.Kubernetes;
+            await CommitConnectorAsync("");
+            Advance(7);
+            Connect.FailsOffsetChanges = true;
+            await CommitConnectorAsync(Reset);
+
+            var running = KafkaOperation.Read(Assert.Single(Records))!;
+            var old = running with { Spec = running.Spec with { Parameters = null }, Live = null };
+            await api.DeleteAsync(running.Key, null, default);
+            await api.ApplyAsync(old.ToObject(), new ApplyOptions(MetadataKeys.FieldManager), default);
+            Platform.KillWorker();
+            Connect.FailsOffsetChanges = false;
+            await Platform.WaitAsync(minutes: 10);
+
+            Assert.Equal(("", "RUNNING"), (Offsets, Connect.Connectors[Import.Name].State));
+            Assert.Equal(["first Succeeded", "first Withdrawn"], Results);
         });
 
     [Fact]
@@ -358,7 +383,8 @@ public sealed class OffsetRequestTests : ServiceScenario
 
             Assert.Equal("9", Offsets);
             await AssertReasonAsync(renamed, "Ready", "ApprovalRequired");
-            var record = KafkaOperation.Read(Assert.Single(api.Store.List(ResourceType.KafkaOperations, null).Items))!;
+            Assert.Equal(["first Waiting", "first Withdrawn"], Results);
+            var record = Records.Select(live => KafkaOperation.Read(live)!).Single(found => found.IsWaiting);
             var approval = new JsonObject { [MetadataKeys.Approve] = $"{record.ApprovalResult} until 2099-01-01" };
             var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = approval } };
             await api.PatchAsync(record.Key, patch, "kubectl", default);

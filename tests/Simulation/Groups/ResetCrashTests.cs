@@ -83,6 +83,40 @@ public sealed class ResetCrashTests(ITestOutputHelper output)
             );
         });
 
+    [Fact]
+    public void Edit_of_a_reset_that_Kafka_has_applied_is_reported_as_reused() =>
+        Run(async group =>
+        {
+            await CrashAndPushAsync(group, new Fault.CrashAfter(TheMove), Reset("first", to: "latest"));
+
+            Assert.Equal(("0 0 0", 1, "ResetIdReused"), (group.Offsets, group.Moves, group.Reason));
+            Assert.Null(group.Result);
+        });
+
+    [Fact]
+    public void Edit_of_a_running_reset_that_has_not_reached_Kafka_replaces_it() =>
+        Run(async group =>
+        {
+            await CrashAndPushAsync(group, new Fault.CrashBefore(TheMove), Reset("first", to: "latest"));
+
+            Assert.Equal(("100 100 100", 1, "GroupReady"), (group.Offsets, group.Moves, group.Reason));
+        });
+
+    [Theory]
+    [InlineData(true, "Succeeded")]
+    [InlineData(false, "Withdrawn")]
+    public void Running_reset_that_is_removed_gets_the_result_that_Kafka_shows(bool hasArrived, string result) =>
+        Run(async group =>
+        {
+            Fault fault = hasArrived ? new Fault.CrashAfter(TheMove) : new Fault.CrashBefore(TheMove);
+
+            await CrashAndPushAsync(group, fault, spec: "");
+            await group.Platform.WaitAsync(TimeSpan.FromMinutes(5));
+
+            Assert.Equal(result, group.Platform.Events.OfType<PlatformEvent.OperationDecided>().Last().Decision);
+            Assert.Equal(hasArrived ? "0 0 0" : "50 50 50", group.Offsets);
+        });
+
     /// <summary>Kafka stores the other topics of a commit if the worker may not read one of them.</summary>
     [Fact]
     public void Reset_that_reached_only_some_partitions_is_unconfirmed()
@@ -156,6 +190,21 @@ public sealed class ResetCrashTests(ITestOutputHelper output)
         });
         return writes;
     }
+
+    /// <summary>Pushes another spec before a worker can continue the change that has crashed.</summary>
+    private static Task CrashAndPushAsync(GroupPlatform group, Fault fault, string spec) =>
+        CrashAsync(
+            group,
+            fault,
+            () => group.Platform.Environment.LateKind = KafkaGroup.KindName,
+            async () =>
+            {
+                await group.PushAsync(spec);
+                await group.Platform.WaitAsync(TimeSpan.FromMinutes(1));
+                group.Platform.Environment.LateKind = null;
+                await group.Platform.WaitAsync(TimeSpan.FromMinutes(1));
+            }
+        );
 
     /// <param name="beforeRestart">Runs before the next worker sends its first request.</param>
     /// <param name="afterRestart">Runs before the wait for the platform to come to rest.</param>

@@ -46,7 +46,7 @@ public sealed class ResetHistoryTests
             Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
 
             await AnnotateAsync(group, "approve", $"{ResultOf(group)} until 2099-01-01");
-            Assert.Equal((AtStart, "Approved Succeeded"), (group.Offsets, Decisions(group)));
+            Assert.Equal((AtStart, "Withdrawn Approved Succeeded"), (group.Offsets, Decisions(group)));
         });
 
     [Fact]
@@ -69,11 +69,19 @@ public sealed class ResetHistoryTests
             Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
         });
 
-    [Fact]
-    public void Editor_of_the_group_approves_its_reset_with_the_line_in_its_status() =>
+    [Theory]
+    [InlineData(false, "Approved Succeeded")]
+    [InlineData(true, "Withdrawn Approved Succeeded")]
+    public void Editor_of_the_group_approves_its_reset_with_the_line_in_its_status(bool isEdited, string decisions) =>
         Run(async group =>
         {
             group.HasCluster = true;
+            if (isEdited)
+            {
+                await group.PushAsync(Reset("old", to: "latest"));
+                await WaitAsync(group, minutes: 1);
+            }
+
             await group.PushAsync(Reset("old"));
             await WaitAsync(group, minutes: 5);
             var line = group.Live!.FindCondition("Ready")!.Value.Message.Split("gitopskafka.io/approve: ")[1];
@@ -82,7 +90,7 @@ public sealed class ResetHistoryTests
             await SimulatedApprover.AnnotateAsync(group.Platform.Environment.Kubernetes, group.Live.Key, approval);
             await WaitAsync(group, minutes: 1);
 
-            Assert.Equal((AtStart, "Approved Succeeded"), (group.Offsets, Decisions(group)));
+            Assert.Equal((AtStart, decisions), (group.Offsets, Decisions(group)));
         });
 
     [Fact]
@@ -95,12 +103,67 @@ public sealed class ResetHistoryTests
             group.StartMember();
             await PatchAsync(group, "status", new JsonObject { ["approvedBy"] = "user alice" });
 
-            await group.PushAsync(Reset("old"));
-            await WaitAsync(group, minutes: 1);
+            group.Platform.Kill("worker");
+            await WaitAsync(group, minutes: 7);
             group.StopMember();
             await WaitAsync(group, minutes: 2);
 
             Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
+            Assert.Equal(2, KafkaOperation.Read(RecordOf(group))!.Status.Attempt);
+        });
+
+    [Fact]
+    public void Renamed_resource_replaces_a_waiting_record_once() =>
+        Run(async group =>
+        {
+            group.StartMember();
+            await group.PushAsync(Reset("first"));
+            await WaitAsync(group, minutes: 1);
+
+            group.Key = ResourceKey.Of("KafkaGroup", "streaming", "renamed");
+            await group.PushAsync($"groupId: {Group}, {Reset("first")}");
+            await WaitAsync(group, minutes: 3);
+            group.StopMember();
+            await WaitAsync(group, minutes: 3);
+
+            Assert.Equal((AtStart, 1, "Withdrawn Succeeded"), (group.Offsets, group.Moves, Decisions(group)));
+            Assert.Equal(group.Key, KafkaOperation.Read(RecordOf(group))!.Resource);
+        });
+
+    [Fact]
+    public void Waiting_reset_expires_on_its_edited_last_day() =>
+        Run(async group =>
+        {
+            group.StartMember();
+            await group.PushAsync(Reset("first"));
+            await WaitAsync(group, minutes: 1);
+
+            await group.PushAsync(Reset("first", until: "2025-12-31"));
+            await WaitAsync(group, minutes: 1);
+            group.StopMember();
+            await WaitAsync(group, minutes: 1);
+
+            Assert.Equal(("ResetExpired", Untouched), (group.Reason, group.Offsets));
+            Assert.Equal("Withdrawn Expired", Decisions(group));
+        });
+
+    [Fact]
+    public void Result_of_an_edited_reset_also_blocks_its_first_target() =>
+        Run(async group =>
+        {
+            group.StartMember();
+            await group.PushAsync(Reset("first", to: "latest"));
+            await WaitAsync(group, minutes: 1);
+            await group.PushAsync(Reset("first"));
+            await WaitAsync(group, minutes: 1);
+            group.StopMember();
+            await WaitAsync(group, minutes: 1);
+            await group.CommitAsync(spec: null);
+
+            await group.CommitAsync(Reset("first", to: "latest"));
+
+            Assert.Equal((AtStart, "Withdrawn Succeeded"), (group.Offsets, Decisions(group)));
+            Assert.Contains("ResetIdReused", string.Concat(await group.Platform.FindProblemsAsync()));
         });
 
     [Fact]
@@ -325,8 +388,13 @@ public sealed class ResetHistoryTests
             Assert.Equal("Withdrawn Canceled", Decisions(group));
         });
 
-    private static KubeObject RecordOf(GroupPlatform group) =>
-        Assert.Single(group.Platform.Environment.Kubernetes.Store.List(ResourceType.KafkaOperations, null).Items);
+    /// <summary>Returns the latest record of the only request.</summary>
+    private static KubeObject RecordOf(GroupPlatform group)
+    {
+        var records = group.Platform.Environment.Kubernetes.Store.List(ResourceType.KafkaOperations, null).Items;
+        var request = Assert.Single(records.GroupBy(record => OperationKey.FirstOf(record.Key)));
+        return request.MaxBy(record => OperationKey.SequenceOf(record.Key))!;
+    }
 
     private static string ResultOf(GroupPlatform group) => KafkaOperation.Read(RecordOf(group))!.ApprovalResult;
 

@@ -122,7 +122,7 @@ public sealed class ConnectorPlanningTests
             var request = ConnectorRestarts.RequestOf(desired.Key, World.Connect().Key, handled);
             var record = new KafkaOperation
             {
-                Spec = request.ToSpec(desired.Key),
+                Spec = request.ToSpec(new RequestOrigin("kubectl", Commit: null, "kubectl-annotate")),
                 Status = new() { Phase = OperationPhase.Succeeded },
             };
             return Planner.PlanOne(desired, World.Commit, world.Observed.With(record.ToObject()));
@@ -130,6 +130,16 @@ public sealed class ConnectorPlanningTests
 
         Assert.IsType<ConnectorEffect.RestartConnector>(Assert.Single(PlanAfter("another reason")!.Effects));
         Assert.Null(PlanAfter("the disk is back"));
+    }
+
+    [Fact]
+    public void Request_that_a_new_connector_skips_needs_no_approval()
+    {
+        var connector = World.Connector(spec: """ "offsets":{"id":"first","action":"reset"} """);
+        var world = new World().HasInGit(World.Connect(), connector);
+
+        Assert.Equal("first", Assert.Single(ManifestRequests.In(connector)).Id);
+        Assert.Empty(ApprovalPreview.Of(world.Plan(), world.Observed));
     }
 
     private static World WithLiveConnector(Action<JsonObject>? edit = null) =>
