@@ -157,6 +157,17 @@ public sealed class OracleTests
         AssertReports(cause, RecordOracle.Check(written));
     }
 
+    [Theory]
+    [InlineData("Withdrawn", "status", "attempt", "a result was changed")]
+    [InlineData("Waiting", "spec", "hash", "a spec was changed")]
+    public void Edit_in_the_same_record_is_reported(string before, string part, string field, string cause)
+    {
+        var edited = Alter(WithRecord(Edit, "Waiting"), Operation, json => json[part]![field] = 2);
+        var step = edited with { Previous = WithRecord(Installation, before) };
+
+        AssertReports(cause, RecordOracle.Check(WithWrite(step, Operation, "update", "apply")));
+    }
+
     [Fact]
     public void Status_that_contradicts_the_server_is_reported() =>
         AssertReports(

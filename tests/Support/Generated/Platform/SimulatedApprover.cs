@@ -43,7 +43,8 @@ internal static class SimulatedApprover
         {
             var approval = ApprovalOf(record);
             if (
-                record.At("status")?.Text("approvalReason")?.EndsWith("a rebuild", StringComparison.Ordinal) == true
+                record.At("status")?.Text("phase") == "Waiting"
+                && record.At("status")?.Text("approvalReason")?.EndsWith("a rebuild", StringComparison.Ordinal) == true
                 && record.Annotation("gitopskafka.io/approve") != approval
             )
                 api.Verbs.Update(record.Key, new WriteRequest("kubectl-annotate", "", SimulatedUser.Person), json =>

@@ -6,7 +6,7 @@ namespace GitOpsKafka.Tests.Support.Generated.Model.Oracles;
 
 /// <summary>
 /// Checks the writes to the records of operations. A commit requests an operation only for a resource in its plan, each
-/// result is in the audit log and is final, and no record is deleted while it is needed.
+/// result is in the audit log and is final, no spec changes, and no record is deleted while it is needed.
 /// </summary>
 internal static class RecordOracle
 {
@@ -27,8 +27,10 @@ internal static class RecordOracle
         var detail = $"{name} ({after.Text("spec", "description")})";
         if (!before.Exists() && after.Text("spec", "cause") == "commit" && !IsPlanned(step, after))
             yield return new Failure("records: an operation was not planned", detail);
-        if (ResultOf(before) is { } result && IsSameAttempt(before, after) && result != ResultOf(after))
+        if (ResultOf(before) is { } result && IsSameObject(before, after) && result != ResultOf(after))
             yield return new Failure("records: a result was changed", $"{detail} was {result}");
+        if (IsSameObject(before, after) && !JsonElement.DeepEquals(before.Field("spec"), after.Field("spec")))
+            yield return new Failure("records: a spec was changed", $"{detail} had {before.Field("spec")}");
 
         // A record that is created with a result only copies it from a status, and a user's history is no operation.
         var isDecided = verbs.Contains("update") && !after.Field("history").Exists();
@@ -39,9 +41,8 @@ internal static class RecordOracle
     private static string? ResultOf(JsonElement record) =>
         record.Text("status", "phase") is { } phase and not ("Waiting" or "Running") ? phase : null;
 
-    private static bool IsSameAttempt(JsonElement before, JsonElement after) =>
-        before.Text("metadata", "uid") == after.Text("metadata", "uid")
-        && before.Text("status", "attempt") == after.Text("status", "attempt");
+    private static bool IsSameObject(JsonElement before, JsonElement after) =>
+        before.Exists() && before.Text("metadata", "uid") == after.Text("metadata", "uid");
 
     /// <summary>Incidents and rejected commits have no plan, and the work of the active commit continues.</summary>
     private static bool IsPlanned(StepRecord step, JsonElement record) =>
