@@ -1,3 +1,4 @@
+using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Ports;
@@ -207,7 +208,7 @@ public sealed class AdmissionTests(LivePlatform platform, ITestOutputHelper outp
         });
 
     [SkippableFact]
-    public Task Record_has_an_immutable_spec_and_names_the_user_who_approves_it() =>
+    public Task Record_names_the_user_who_approves_it() =>
         RunOnPlatformAsync(async () =>
         {
             var waiting = new KafkaOperation
@@ -250,23 +251,79 @@ public sealed class AdmissionTests(LivePlatform platform, ITestOutputHelper outp
 
                 var approved = KafkaOperation.Read((await Platform.Api.GetAsync(key, default))!)!;
                 Assert.Equal("user ada", approved.AuthorOf(MetadataKeys.Approve));
-
-                // Not even a worker can change the spec, but it can store a revision and a history.
-                var edited = approved with { Spec = approved.Spec with { Hash = "another" } };
-                var rejection = await Assert.ThrowsAsync<KubernetesApiException>(() =>
-                    Platform.Api.ApplyAsync(edited.ToObject(), new("gitopskafka"), default)
-                );
-                Assert.Contains(OperationKind.ImmutableSpec, rejection.Message, StringComparison.Ordinal);
-                var revised = approved with { Status = approved.StatusFor(edited.Spec.ToRevision()), History = "{}" };
-                var stored = KafkaOperation.Read(
-                    await Platform.Api.ApplyAsync(revised.ToObject(), new("gitopskafka"), default)
-                )!;
-                Assert.Equal((waiting.Spec, "another", "{}"), (stored.Spec, stored.Revision.Hash, stored.History));
             }
             finally
             {
                 await Platform.Kubectl.GetAsync(default, "delete", "mutatingwebhookconfiguration", "gitopskafka");
                 await Platform.Api.DeleteAsync(key, null, default);
+            }
+        });
+
+    /// <summary>The API server must neither prune nor default a parameter, because the operation runs with them.</summary>
+    [SkippableTheory]
+    [InlineData(
+        "group-reset",
+        """
+            {"groupReset": {"id": "first", "until": "2026-01-31", "shareGroup": false, "topics": [
+              {"name": "news", "to": "earliest"}, {"name": "orders", "offsets": {"0": 7}}]}}
+            """
+    )]
+    [InlineData(
+        "connector-offsets",
+        """
+            {"connectorOffsets": {"id": "first", "action": "alter", "offsets": [{"partition": {}},
+              {"partition": {"table": "orders"}, "offset": {"row": 7, "tx": null, "ns": {"$number": "1.50"}}}]}}
+            """
+    )]
+    public Task Record_keeps_its_parameters_and_has_an_immutable_spec(string type, string parameters) =>
+        RunOnPlatformAsync(async () =>
+        {
+            var canceled = new KafkaOperation
+            {
+                Spec = new()
+                {
+                    Type = type,
+                    Server = "main",
+                    Target = "news",
+                    Request = "first",
+                    Parameters = JsonElement.Parse(parameters),
+                    Resource = "KafkaTopic/streaming/news",
+                    Parent = "KafkaCluster/streaming/main",
+                },
+                Sequence = 2,
+                // With this time, no worker expires the record.
+                Status = new() { Phase = OperationPhase.Canceled, UpdatedAt = new(2099, 1, 1, 0, 0, 0, TimeSpan.Zero) },
+            };
+            var stored = await StoreAsync(canceled);
+            try
+            {
+                // Not even a worker can change the spec, but it can store a status and a history.
+                var other = JsonElement.Parse(parameters.Replace(": 7", ": 8", StringComparison.Ordinal));
+                await AssertRejectedAsync(canceled.Spec with { Parameters = other });
+                await AssertRejectedAsync(canceled.Spec with { Parameters = null });
+                await AssertRejectedAsync(canceled.Spec with { Hash = "another" });
+                stored = await StoreAsync(stored with { Status = stored.Status with { Attempt = 2 }, History = "{}" });
+
+                Assert.Equal((2, "{}"), (stored.Status.Attempt, stored.History));
+                Assert.True(
+                    JsonElement.DeepEquals(JsonElement.Parse(parameters), stored.Spec.Parameters!.Value),
+                    $"the record has {stored.Spec.Parameters}"
+                );
+            }
+            finally
+            {
+                await Platform.Api.DeleteAsync(canceled.Key, null, default);
+            }
+
+            async Task<KafkaOperation> StoreAsync(KafkaOperation record) =>
+                KafkaOperation.Read(await Platform.Api.ApplyAsync(record.ToObject(), new("gitopskafka"), default))!;
+
+            async Task AssertRejectedAsync(KafkaOperationSpec edited)
+            {
+                var rejection = await Assert.ThrowsAsync<KubernetesApiException>(() =>
+                    StoreAsync(canceled with { Spec = edited })
+                );
+                Assert.Contains(OperationKind.ImmutableSpec, rejection.Message, StringComparison.Ordinal);
             }
         });
 

@@ -33,10 +33,12 @@ public sealed class OperationsCommandTests : IDisposable
         Assert.Equal("Running Waiting Succeeded", string.Join(' ', items.Select(item => item.Text("phase"))));
     }
 
-    [Fact]
-    public async Task Listed_command_approves_the_operation()
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Listed_command_approves_the_operation(int sequence)
     {
-        var key = await AddAsync(OperationPhase.Waiting);
+        var key = await AddAsync(OperationPhase.Waiting, sequence: sequence);
         var lines = (await RunAsync("operations")).Output.Split('\n', StringSplitOptions.TrimEntries);
         var command = lines.Single(line => line.StartsWith("Approve:", StringComparison.Ordinal));
 
@@ -98,7 +100,8 @@ public sealed class OperationsCommandTests : IDisposable
     private async Task<ObjectKey> AddAsync(
         OperationPhase phase,
         string type = "flash",
-        string resource = "KafkaTopic/payments/invoices"
+        string resource = "KafkaTopic/payments/invoices",
+        int sequence = 1
     )
     {
         var operation = new KafkaOperation
@@ -112,6 +115,7 @@ public sealed class OperationsCommandTests : IDisposable
                 Cause = "commit",
                 Commit = "4f2a91c0",
             },
+            Sequence = sequence,
             Status = new()
             {
                 Phase = phase,

@@ -93,6 +93,15 @@ public sealed class OperationRecordTests
         Assert.False(Reviews.Submit(Update(updated)).IsAllowed());
     }
 
+    [Fact]
+    public void User_cannot_set_the_parameters_of_a_record()
+    {
+        var updated = JsonNode.Parse(RecordOf(""))!;
+        updated["spec"]!["parameters"] = JsonNode.Parse("""{"connectorOffsets": {"id": "first", "action": "reset"}}""");
+
+        Assert.False(Reviews.Submit(Update(updated.ToJsonString())).IsAllowed());
+    }
+
     private static string Update(string updated) =>
         Adapt(Reviews.Update(RecordOf(""), updated, "KafkaOperation"), "ada");
 
