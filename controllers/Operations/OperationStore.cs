@@ -3,6 +3,7 @@ using System.Text.Json;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Controllers.Operations;
@@ -29,6 +30,29 @@ internal sealed class OperationStore(IKubernetesApi kubernetes, IEventPublisher 
             cancellationToken
         );
         return list.Items.ToImmutableDictionary(record => record.Key);
+    }
+
+    /// <summary>
+    /// Adds the records that <see cref="ListAsync"/> omits although they decide whether a request runs: those that its ID
+    /// has from a predecessor of the resource.
+    /// </summary>
+    public static async Task<ObservedState> AddEarlierAsync(
+        IKubernetesApi api,
+        IEnumerable<OperationRequest> requests,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var request in requests)
+        {
+            if (request.Server is null || request.Id.Length == 0 || request.FindRecordObject(observed) is not null)
+                continue;
+            var sequence = 1;
+            while (await api.GetAsync(request.RecordKey(sequence++), cancellationToken) is { } record)
+                observed = observed.With(record);
+        }
+
+        return observed;
     }
 
     /// <exception cref="KubernetesApiException">A conflict shows that the stored record has changed.</exception>

@@ -50,7 +50,7 @@ public sealed record KafkaOperationSpec
     [Description("The revoked credentials that release 0.2.0 stored. The field history of the record replaces it.")]
     public string? History { get; init; }
 
-    [Description("When the automatic feature has made the request.")]
+    [Description("When an automatic feature or a manual annotation has made the request.")]
     public DateTimeOffset? RequestedAt { get; init; }
 
     [Description("The automatic feature that has made the request.")]

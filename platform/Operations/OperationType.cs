@@ -118,7 +118,7 @@ public class OperationType(string name)
         RecordsOf(live, observed).Where(record => !record.IsFinished);
 
     /// <summary>Returns the request of a state that a recreated resource does not continue.</summary>
-    private protected OperationRequest RequestOfState(KubeObject live, string target, string description) =>
+    internal OperationRequest RequestOfState(KubeObject live, string target, string description) =>
         new(this, ResourceKinds.ResourceOf(live.Key), OperationIndex.ServerOf(live), target, Id: "")
         {
             Description = description,

@@ -31,6 +31,9 @@ public sealed record RequestOrigin(string Cause, string? Commit, string? Request
             return Automatic(reason);
         return request.Path is null && !UnmanagedResources.IsUnmanaged(live)
             ? new("commit", request.Type.FindCommit(live, observed), RequestedBy: null)
-            : new("kubectl", Commit: null, string.Join(", ", FieldOwners.ManagersOf(live, request.Path ?? "spec")));
+            : new("kubectl", Commit: null, string.Join(", ", FieldOwners.ManagersOf(live, request.Path ?? "spec")))
+            {
+                RequestedAt = request.Path is null ? null : FieldOwners.LastWriteTime(live, request.Path),
+            };
     }
 }
