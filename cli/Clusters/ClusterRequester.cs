@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
@@ -11,64 +12,99 @@ using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Cli.Clusters;
 
-/// <summary>Sets the annotation of a <see cref="ClusterRequest"/>, and never overwrites another request.</summary>
-internal sealed class ClusterRequester(IKubernetesApi api, ClusterRequest request)
+/// <summary>
+/// Sets the annotation of a <see cref="ClusterRequest"/> and follows its record. It never overwrites another request.
+/// </summary>
+internal sealed class ClusterRequester<TParameters>(IKubernetesApi api, ClusterRequest<TParameters> type)
+    where TParameters : class, IRequestParameters
 {
-    /// <summary>The result of the last <see cref="FindPendingAsync"/>.</summary>
-    private PendingRequest? _pending;
+    /// <summary>The request that was set, or that the last <see cref="IsPendingAsync"/> has found.</summary>
+    private PendingRequest? _followed;
 
     /// <summary>An automatic request has no annotation.</summary>
     public string CancelCommand(KubeObject live) =>
-        _pending is { Action: not null, Record.Key: var key }
+        _followed is { Id: "", Record.Key: var key }
             ? $"gitopskafka operations cancel {key.Name} -n {key.Namespace}"
-            : $"kubectl annotate kafkacluster {live.Key.Name} -n {live.Key.Namespace} {request.Annotation}-";
+            : $"kubectl annotate kafkacluster {live.Key.Name} -n {live.Key.Namespace} {type.Annotation}-";
 
-    /// <summary>Returns the request that a change must still perform, or null.</summary>
-    public async Task<PendingRequest?> FindPendingAsync(KubeObject live, CancellationToken cancellationToken) =>
-        _pending = request.PendingIn(live, await ObserveAsync(api, live, cancellationToken)).FirstOrDefault();
-
-    /// <summary>Returns whether the cluster already has this request.</summary>
-    /// <exception cref="CommandException">A different request is pending.</exception>
-    public async Task<bool> IsPendingAsync(KubeObject live, string value, CancellationToken cancellationToken)
+    /// <summary>Returns the requests that a worker must still perform, in the order in which they run.</summary>
+    public async Task<List<PendingRequest>> ListPendingAsync(KubeObject live, CancellationToken cancellationToken)
     {
-        var pending = await FindPendingAsync(live, cancellationToken);
-        if (pending is null || pending.Value == value)
-            return pending is not null;
+        var observed = await ObserveAsync(live, cancellationToken);
+        var pending = type.PendingIn(live, observed)
+            .ConvertAll(record => new PendingRequest(record.Spec.Target, record.Spec.Request, record));
+        if (
+            type.FindAnnotated(live) is { } request
+            && (
+                request.FindRecordObject(observed) is null
+                || request.FindRecord(observed)?.Status.Phase == OperationPhase.Withdrawn
+            )
+        )
+            pending.Add(new PendingRequest(request.Target, request.Id, Record: null));
+        return pending;
+    }
+
+    /// <summary>Returns whether the cluster already has a request for this target.</summary>
+    /// <exception cref="CommandException">A different request is pending.</exception>
+    public async Task<bool> IsPendingAsync(KubeObject live, string target, CancellationToken cancellationToken)
+    {
+        var pending = await ListPendingAsync(live, cancellationToken);
+        _followed = pending.Find(request => request.Target == target) ?? pending.FirstOrDefault();
+        if (_followed is null || _followed.Target == target)
+            return _followed is not null;
 
         throw new CommandException(
-            $"another {request.Name} ({pending.Value}) is already requested; wait for it to finish, or cancel it with: {CancelCommand(live)}"
+            $"another {type.Name} ({_followed.Target}) is already requested; wait for it to finish, or cancel it with: {CancelCommand(live)}"
         );
     }
 
-    /// <summary>Lists the records of a cluster. There are none if the user may not list them.</summary>
-    public static async Task<ObservedState> ObserveAsync(
-        IKubernetesApi api,
+    /// <summary>Returns the result of the request of <see cref="SetAsync"/>, or null while it has none.</summary>
+    /// <exception cref="CommandException">The annotation is gone, and no record has the result.</exception>
+    public async Task<OperationResult?> FindResultAsync(KubeObject live, CancellationToken cancellationToken)
+    {
+        var observed = await ObserveAsync(live, cancellationToken);
+        var (target, id, _) = _followed!;
+        var record = type.RecordsOf(live, observed)
+            .LastOrDefault(one => one.Spec.Target == target && one.Spec.Request == id);
+        if (record is { IsFinished: false })
+            return RecordPlanning.Review(record, live, observed)?.Result;
+        // A worker has yet to create the record, or the next one for a value that was withdrawn before.
+        if (live.Annotation(type.Annotation) == id && record is null or { Status.Phase: OperationPhase.Withdrawn })
+            return null;
+        return record is not null
+            ? new OperationResult(record.Status.Phase, record.Status.Message)
+            : throw new CommandException(
+                $"the {type.Name} annotation was removed: the {type.Name} was canceled, or you may not read the "
+                    + "KafkaOperation with its result"
+            );
+    }
+
+    /// <summary>
+    /// Requests the operation with a value that has never run, unless a request for the target is pending.
+    /// </summary>
+    /// <returns>The live KafkaCluster with the request.</returns>
+    /// <exception cref="CommandException">A different request is pending, or the cluster was deleted.</exception>
+    public async Task<KubeObject> SetAsync(
         KubeObject live,
+        string target,
+        DateTimeOffset now,
         CancellationToken cancellationToken
     )
     {
-        try
+        while (!await IsPendingAsync(live, target, cancellationToken))
         {
-            var records = await OperationStore.ListAsync(api, live, cancellationToken);
-            return UncachedObserver.ToObservedState(records.Values, [ResourceType.KafkaOperations]);
-        }
-        catch (KubernetesApiException denied) when (denied.Status == HttpStatusCode.Forbidden)
-        {
-            return ObservedState.Unknown;
-        }
-    }
+            // Only one write can follow a version, and the time distinguishes the versions of a restored cluster.
+            var value = string.Create(
+                CultureInfo.InvariantCulture,
+                $"{target}:{now:yyyyMMdd-HHmmss}-{live.ResourceVersion}"
+            );
+            _followed = new PendingRequest(target, value, Record: null);
 
-    /// <returns>The live KafkaCluster with the request.</returns>
-    /// <exception cref="CommandException">A different request is pending, or the cluster was deleted.</exception>
-    public async Task<KubeObject> SetAsync(KubeObject live, string value, CancellationToken cancellationToken)
-    {
-        while (!await IsPendingAsync(live, value, cancellationToken))
-        {
             // Another user can make a request while this one reads the prompt.
             var metadata = new JsonObject
             {
                 ["resourceVersion"] = live.ResourceVersion,
-                ["annotations"] = new JsonObject { [request.Annotation] = value },
+                ["annotations"] = new JsonObject { [type.Annotation] = value },
             };
             try
             {
@@ -88,4 +124,29 @@ internal sealed class ClusterRequester(IKubernetesApi api, ClusterRequest reques
 
         return live;
     }
+
+    /// <summary>Reads the records of a cluster. There are none if the user may not read them.</summary>
+    private async Task<ObservedState> ObserveAsync(KubeObject live, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var records = await OperationStore.ListAsync(api, live, cancellationToken);
+            var observed = UncachedObserver.ToObservedState(records.Values, [ResourceType.KafkaOperations]);
+            return await OperationStore.AddEarlierAsync(
+                api,
+                type.FindRequests(live, observed),
+                observed,
+                cancellationToken
+            );
+        }
+        catch (KubernetesApiException denied) when (denied.Status == HttpStatusCode.Forbidden)
+        {
+            return ObservedState.Unknown;
+        }
+    }
 }
+
+/// <summary>A request that a worker must still perform. Immutable.</summary>
+/// <param name="Id">The value of the annotation; empty for an automatic action.</param>
+/// <param name="Record">Null until a worker has created it, or if the user may not read it.</param>
+internal sealed record PendingRequest(string Target, string Id, KafkaOperation? Record);

@@ -17,10 +17,7 @@ internal sealed class ClusterWatcher(CliServices services, IKubernetesApi api, F
 
     private string _lastMessage = "";
 
-    /// <summary>
-    /// The version at which the next watch resumes. No update may be missed: the annotation is marked only briefly
-    /// before it is removed, which is the only sign of a completed rebalance for a user who may not read the records.
-    /// </summary>
+    /// <summary>The version at which the next watch resumes.</summary>
     private string _resourceVersion = "";
 
     /// <param name="cluster">The live KafkaCluster that has the request annotation.</param>

@@ -26,7 +26,7 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
         ResourceType.PersistentVolumeClaims,
     ];
 
-    private readonly ClusterRequester _requester = new(api, ClusterRequest.Replace);
+    private readonly ClusterRequester<ReplacementRequest> _requester = new(api, ClusterRequest.Replace);
 
     /// <summary>What the worker has recorded that it deletes; null until it has.</summary>
     private NodeReplacement? _record;
@@ -59,7 +59,7 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
         {
             if (!request.IsConfirmed && !await Confirmation.PromptAsync(services, "replace it", cancellationToken))
                 return ExitCode.Findings;
-            live = await _requester.SetAsync(live, $"{node.Id}", cancellationToken);
+            live = await _requester.SetAsync(live, $"{node.Id}", services.Time.GetUtcNow(), cancellationToken);
             services.Console.Note($"requested the replacement of {node.Name}");
         }
 
@@ -73,9 +73,6 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
         var key = ResourceKinds.ResourceOf(live.Key);
         if (live.IsTerminating)
             throw new CommandException($"{key} is being deleted, so its nodes cannot be replaced");
-        // Only its record names the node, and the user may not be allowed to list records.
-        if (live.Annotation(ClusterRequest.Replace.Annotation) == ClusterRequest.Handled)
-            throw new CommandException("a node is being replaced; wait for that replacement to finish");
         if (Suspension.IsActive(live))
             throw new CommandException($"{key} is suspended; resume it first with: {Suspension.ResumeCommand(key)}");
     }
@@ -123,15 +120,10 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
     /// <param name="old">The node before the request.</param>
     private async Task<bool> IsCompleteAsync(KubeObject live, NodeObjects old, CancellationToken cancellationToken)
     {
-        if (await _requester.FindPendingAsync(live, cancellationToken) is { } pending && pending.Value == $"{old.Id}")
+        var requests = await _requester.ListPendingAsync(live, cancellationToken);
+        if (requests.Find(request => request.Target == $"{old.Id}") is { } pending)
         {
             _record = NodeReplacement.RecordedIn(pending.Record);
-            return false;
-        }
-
-        if (live.Annotation(ClusterRequest.Replace.Annotation) == ClusterRequest.Handled)
-        {
-            _record ??= NodeReplacement.Of(old);
             return false;
         }
 

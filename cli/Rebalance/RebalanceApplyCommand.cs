@@ -7,8 +7,6 @@ using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Resources;
 
@@ -44,9 +42,6 @@ internal sealed class RebalanceApplyCommand(Command command, CliServices service
     private readonly RebalanceOptions _options = new(command);
     private readonly KubernetesOptions _kubernetes = new(command, services);
 
-    /// <summary>The records of other requests.</summary>
-    private HashSet<ObjectKey> _earlier = [];
-
     /// <summary>
     /// Sets the <see cref="MetadataKeys.Rebalance"/> annotation, and prints the progress until a worker has completed
     /// the rebalance. If the cluster already has the same request, this method only waits for it.
@@ -56,25 +51,22 @@ internal sealed class RebalanceApplyCommand(Command command, CliServices service
     {
         using var kubernetes = _kubernetes.Connect();
         var live = await _cluster.GetClusterAsync(kubernetes, cancellationToken);
-        var requester = new ClusterRequester(kubernetes.Api, ClusterRequest.Rebalance);
+        var requester = new ClusterRequester<RebalanceRequest>(kubernetes.Api, ClusterRequest.Rebalance);
         var request = _options.ReadRequest();
         RebalanceOptions.CheckBrokers(request, [.. ResourceJson.Read<KafkaCluster>(live.Json).BrokerIds()]);
-        var value = $"{request}";
+        var target = $"{request}";
         if (
-            !await requester.IsPendingAsync(live, value, cancellationToken)
+            !await requester.IsPendingAsync(live, target, cancellationToken)
             && !_yes.Value
             && !await ConfirmAsync(cancellationToken)
         )
             return ExitCode.Findings;
 
-        var observed = await ClusterRequester.ObserveAsync(kubernetes.Api, live, cancellationToken);
-        var pending = ClusterRequest.Rebalance.PendingIn(live, observed).FirstOrDefault()?.Record?.Key;
-        _earlier = [.. ResourceOperations.Of(live, observed).Select(record => record.Key).Where(key => key != pending)];
-        live = await requester.SetAsync(live, value, cancellationToken);
+        live = await requester.SetAsync(live, target, services.Time.GetUtcNow(), cancellationToken);
         try
         {
             var watcher = new ClusterWatcher(services, kubernetes.Api, updated =>
-                IsCompleteAsync(kubernetes.Api, updated, value, cancellationToken)
+                IsCompleteAsync(requester, updated, cancellationToken)
             );
             await watcher.WaitAsync(live, cancellationToken);
             services.Console.Note("rebalance complete");
@@ -91,18 +83,13 @@ internal sealed class RebalanceApplyCommand(Command command, CliServices service
     }
 
     /// <exception cref="CommandException">The rebalance is not possible or was canceled.</exception>
-    private async Task<bool> IsCompleteAsync(
-        IKubernetesApi api,
+    private static async Task<bool> IsCompleteAsync(
+        ClusterRequester<RebalanceRequest> requester,
         KubeObject live,
-        string value,
         CancellationToken cancellationToken
     )
     {
-        var observed = await ClusterRequester.ObserveAsync(api, live, cancellationToken);
-        var own = ClusterRequest
-            .Rebalance.RecordsOf(live, observed)
-            .FirstOrDefault(record => record.Spec.Target == value && !_earlier.Contains(record.Key));
-        if (FindResult(own, live, observed, value) is { } result)
+        if (await requester.FindResultAsync(live, cancellationToken) is { } result)
             return result.Phase == OperationPhase.Succeeded
                 ? true
                 : throw new CommandException($"the rebalance was canceled: {result.Message}");
@@ -113,28 +100,6 @@ internal sealed class RebalanceApplyCommand(Command command, CliServices service
                 $"{state.Message}; the request stays pending until you remove the annotation {MetadataKeys.Rebalance}"
             );
         return false;
-    }
-
-    /// <summary>Without a record, only the value that precedes the removal of the annotation shows the completion.</summary>
-    private static OperationResult? FindResult(
-        KafkaOperation? own,
-        KubeObject live,
-        ObservedState observed,
-        string value
-    )
-    {
-        if (own is not null)
-            return own.IsFinished
-                ? new OperationResult(own.Status.Phase, own.Status.Message)
-                : ClusterRequest.Rebalance.Conclude(own, live, observed);
-        if (live.Annotation(MetadataKeys.Rebalance) == value)
-            return null;
-        return live.Annotation(MetadataKeys.Rebalance) == ClusterRequest.Handled
-            ? OperationResult.Succeeded
-            : throw new CommandException(
-                "the rebalance annotation was removed: the rebalance was canceled, or it completed while the "
-                    + "watch was disconnected"
-            );
     }
 
     private async Task<bool> ConfirmAsync(CancellationToken cancellationToken)

@@ -36,8 +36,8 @@ internal sealed class RebalanceStatusCommand(Command command, CliServices servic
     {
         using var kubernetes = _kubernetes.Connect();
         var live = await _cluster.GetClusterAsync(kubernetes, cancellationToken);
-        var observed = await ClusterRequester.ObserveAsync(kubernetes.Api, live, cancellationToken);
-        var request = ClusterRequest.Rebalance.PendingIn(live, observed).FirstOrDefault()?.Value ?? "";
+        var requester = new ClusterRequester<RebalanceRequest>(kubernetes.Api, ClusterRequest.Rebalance);
+        var request = (await requester.ListPendingAsync(live, cancellationToken)).FirstOrDefault()?.Target ?? "";
 
         var isInProgress = request.Length > 0 || ScalingRecord.Of(live) is not null;
         var state = ResourceState.Of(live);

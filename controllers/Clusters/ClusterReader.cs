@@ -58,14 +58,19 @@ internal sealed class ClusterReader(
     {
         var records = known is null ? null : await OperationStore.ListAsync(kubernetes, known, cancellationToken);
         var observed = await ObserveClusterAsync(key, cancellationToken);
-        if (observed.Find(key) is { } live && live.Uid != known?.Uid)
+        var live = observed.Find(key);
+        if (live is not null && live.Uid != known?.Uid)
             return await ObserveWithOperationsAsync(key, live, cancellationToken);
-        return records is null
-            ? observed
-            : observed with
-            {
-                Objects = observed.Objects.SetItem(ResourceType.KafkaOperations, records),
-            };
+        if (records is null)
+            return observed;
+
+        observed = observed with { Objects = observed.Objects.SetItem(ResourceType.KafkaOperations, records) };
+        if (live is null || !ReadableClusters.Contains(live))
+            return observed;
+        var requests = ResourceKinds
+            .Get(KafkaCluster.KindName)
+            .Operations.SelectMany(type => type.FindRequests(live, observed));
+        return await OperationStore.AddEarlierAsync(kubernetes, requests, observed, cancellationToken);
     }
 
     /// <summary>Queries Kafka for the health of the quorum and of all partitions, including internal ones.</summary>

@@ -225,10 +225,11 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
         Request.Deltas is [{ After: { ValueKind: JsonValueKind.String } value } only]
         && ClusterRequest.All.FirstOrDefault(request => request.Path == only.Path) is { } request
         && observed.Find(Resource.Key) is { } live
-        && (
-            request.RecordsOf(live, observed).LastOrDefault(record => value.ValueEquals(record.Spec.Target)) is { } last
-                ? last.Status.Phase is OperationPhase.Canceled or OperationPhase.Withdrawn or OperationPhase.Rejected
-                // No worker has seen the request, because its record would have been stored before any work.
-                : RecordFailure is null && CompletedSteps.Count == 0 && !value.ValueEquals(request.ValueIn(live))
-        );
+        && request
+            .RecordsOf(live, observed)
+            .LastOrDefault(record => value.ValueEquals(record.Spec.Target))
+            ?.Status.Phase
+            is OperationPhase.Canceled
+                or OperationPhase.Withdrawn
+                or OperationPhase.Rejected;
 }

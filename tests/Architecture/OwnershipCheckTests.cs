@@ -26,7 +26,7 @@ public sealed class OwnershipCheckTests
         "ClusterLookup",
         "InstallationChecks",
         // They annotate the resource, source or record that the user names, or remove the finalizer of GitOpsKafka.
-        "ClusterRequester",
+        "ClusterRequester`1",
         "DecisionHandler",
         "ReconcileHandler",
         "ResourceApprover",

@@ -43,9 +43,9 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, WorkT
                 .Select(result => End(result, run.IsRepair ? failure : null, outcome));
             var failed =
                 from type in ClusterRequest.All
-                from request in type.PendingIn(live, run.Observed)
-                where failure is not null && request.Action is not null
-                let result = AutomaticActionResult.Of(request.Action!, ActionOutcome.Failed)
+                from record in type.PendingIn(live, run.Observed)
+                where failure is not null && record.Action is not null
+                let result = AutomaticActionResult.Of(record.Action!, ActionOutcome.Failed)
                 where !results.Any(known => known.IsSameAction(result) && known.Outcome != ActionOutcome.Failed)
                 select End(result, failure, outcome);
             return ended.Concat(failed).Aggregate(status, (updated, result) => updated.WithResult(result));

@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
@@ -25,11 +26,11 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
     public sealed override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
         context.Results.Update(item.Live, item.Observed);
-        foreach (var request in OwnRequests(item.Live, item.Observed))
+        foreach (var record in OwnRequests(item.Live, item.Observed))
         {
-            context.Statuses.Update(item.Live, status => status.WithRequest(request.Value, request.Action!));
-            if (MustWithdraw(item, request))
-                await context.Operations.Track(request, item.Live).WithdrawAsync(cancellationToken);
+            context.Statuses.Update(item.Live, status => status.WithRequest(record));
+            if (MustWithdraw(item, record))
+                await context.Operations.Track(record).WithdrawAsync(cancellationToken);
         }
 
         var cached = item.Observed;
@@ -54,8 +55,16 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             return LoopResult.Done;
         }
 
-        await context.Operations.RequestAsync(advice, action!, item.Live, item.Observed, cancellationToken);
-        context.Statuses.Update(item.Live, status => status.WithNext(feature, null).WithRequest(advice.Value, action!));
+        var requested = await context.Operations.RequestAsync(
+            advice,
+            action!,
+            item.Live,
+            item.Observed,
+            cancellationToken
+        );
+        if (requested is null)
+            return LoopResult.Retry;
+        context.Statuses.Update(item.Live, status => status.WithNext(feature, null).WithRequest(requested));
         return LoopResult.Done;
     }
 
@@ -70,7 +79,7 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
     protected abstract Task<Advice?> AdviseAsync(WorkItem item, CancellationToken cancellationToken);
 
     /// <summary>Returns whether a request of this loop is no longer wanted. The feature may be disabled.</summary>
-    protected abstract bool MustWithdraw(WorkItem item, PendingRequest request);
+    protected abstract bool MustWithdraw(WorkItem item, KafkaOperation record);
 
     /// <summary>Whether a request need not wait for the earlier ones, and is the same kind of work as they are.</summary>
     protected virtual bool RunsConcurrently => false;
@@ -85,14 +94,14 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             return null;
         if (Suspension.Find(live, cached) is { } pause)
             return advice with { Obstacle = pause.WaitingFor };
-        if (!context.Operations.CanBeRecorded)
+        if (!cached.Objects.ContainsKey(ResourceType.KafkaOperations))
             return advice with { Obstacle = "the CRD and the roles for KafkaOperation" };
         var pending = advice.Request.PendingIn(live, item.Observed);
-        if (pending.Exists(request => request.Value == advice.Value))
+        if (pending.Exists(record => record.Spec.Target == advice.Parameters.ToTarget()))
             return null;
         var obstacle =
             pending is [var earlier, ..] && !RunsConcurrently
-                ? $"the {advice.Request.Name} {earlier.Value} to be completed"
+                ? $"the {advice.Request.Name} {earlier.Spec.Target} to be completed"
                 : FindCancellation(advice, live, item.Observed);
         return advice with { Obstacle = advice.Obstacle ?? obstacle };
     }
@@ -103,15 +112,15 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             .Request.RecordsOf(live, observed)
             .Any(record =>
                 record.IsCancelRequested
-                && (RunsConcurrently || record.Spec.Target == advice.Value)
+                && (RunsConcurrently || record.Spec.Target == advice.Parameters.ToTarget())
                 && record.Status.Phase != OperationPhase.Succeeded
                 && context.Time.GetUtcNow() - record.Status.UpdatedAt < CancellationPause
             )
             ? "an hour to pass since the last request was canceled"
             : null;
 
-    private IEnumerable<PendingRequest> OwnRequests(KubeObject live, ObservedState observed) =>
+    private IEnumerable<KafkaOperation> OwnRequests(KubeObject live, ObservedState observed) =>
         ClusterRequest
             .All.SelectMany(type => type.PendingIn(live, observed))
-            .Where(request => request.Action?.Feature == feature);
+            .Where(record => record.Spec.Feature == feature);
 }

@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
@@ -49,7 +50,7 @@ internal sealed class VolumeGrowthLoop(AutomationContext context, DiskHistory di
     }
 
     /// <summary>The planner discards what the spec no longer allows.</summary>
-    protected override bool MustWithdraw(WorkItem item, PendingRequest request) => false;
+    protected override bool MustWithdraw(WorkItem item, KafkaOperation record) => false;
 
     private DiskTrend? TrendOf(KubeObject live, GrowingVolume volume) =>
         volume.Node.IsUp ? disks.Find(live.Uid, volume.Node.Name, volume.LogDir) : null;

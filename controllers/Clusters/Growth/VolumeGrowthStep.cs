@@ -2,6 +2,7 @@ using System.Net;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Clusters.Operations;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -9,6 +10,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -47,15 +49,19 @@ internal sealed class VolumeGrowthStep(
     /// <returns>What the request waits for, or null after a write.</returns>
     private async Task<string?> AdvanceAsync(
         ClusterRun run,
-        RequestOperation operation,
+        TrackedOperation operation,
         CancellationToken cancellationToken
     )
     {
         var live = run.Live!;
-        var effect = GrowthRequest.EffectOf(operation.Request, live, run.Observed);
+        var effect = GrowthRequest.EffectOf(operation.Record, live, run.Observed);
         if (effect.Sizes.IsEmpty)
         {
-            await operation.RejectAsync("the spec allows none of these PVCs to grow", cancellationToken);
+            await operation.FinishAsync(
+                OperationPhase.Rejected,
+                "the spec allows none of these PVCs to grow",
+                cancellationToken
+            );
             return null;
         }
 

@@ -1,6 +1,7 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Clusters.Operations;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -10,6 +11,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -43,34 +45,37 @@ internal sealed class NodeReplacementStep(
         var node = NodeObjects
             .Of(ReadableClusters.Read(live), run.Observed)
             .FirstOrDefault(node => node.Id == effect.NodeId);
-        if (
-            node is not null
-            && NodeReplacement.RecordedIn(operation.Request.Record) is { } begun
-            && begun.HasBegun(node)
-        )
+        if (node is not null && NodeReplacement.RecordedIn(operation.Record) is { } begun && begun.HasBegun(node))
         {
             return await observer.FindMachineObstacleAsync(node, cancellationToken) is { } obstacle
                 ? Postpone(run, node, obstacle)
                 : await DeleteAsync(run, operation, node, begun, cancellationToken);
         }
 
-        if (node is not null)
+        if (node is not null && !NodeReplacement.IsOutdated(operation.Record, node))
             return await BeginAsync(run, operation, node, cancellationToken);
-        await operation.RejectAsync($"the cluster has no node {effect.NodeId}", cancellationToken);
+        var problem = node is null
+            ? $"the cluster has no node {effect.NodeId}"
+            : $"{node.Name} was already replaced, because its PVCs are newer than the request";
+        await operation.FinishAsync(OperationPhase.Rejected, problem, cancellationToken);
         return new ClusterStepResult.Replan();
     }
 
     private async Task<ClusterStepResult> BeginAsync(
         ClusterRun run,
-        RequestOperation operation,
+        TrackedOperation operation,
         NodeObjects node,
         CancellationToken cancellationToken
     )
     {
+        // The record of a running replacement is left to this step, even if nothing was deleted yet.
+        if (operation.Record.IsRunning && await operations.TryStopAsync(run, operation, cancellationToken))
+            return new ClusterStepResult.Replan();
+
         var live = run.Live!;
         var health = await reader.ObserveHealthAsync(ReadableClusters.Read(live), run.Observed, cancellationToken);
-        var isAutomatic = operation.Request.Action is not null;
-        if (operation.IsStopped || (isAutomatic && !await IsStillNeededAsync(run, node, health, cancellationToken)))
+        var isAutomatic = operation.Record.Action is not null;
+        if (isAutomatic && !await IsStillNeededAsync(run, node, health, cancellationToken))
         {
             await operation.WithdrawAsync(cancellationToken);
             return new ClusterStepResult.Replan();
@@ -88,7 +93,10 @@ internal sealed class NodeReplacementStep(
             return Postpone(run, node, obstacle);
 
         var replacement = NodeReplacement.Of(node);
-        await operation.CommitAsync(replacement, cancellationToken);
+        await operation.MarkRunningAsync(replacement, cancellationToken);
+        // The checks take time, and nothing stops the replacement after its first deletion.
+        if (await operations.TryStopAsync(run, operation, cancellationToken))
+            return new ClusterStepResult.Replan();
         await reporter.ReportProgressAsync(live, run.ProgressOf(EffectOf(run).Describe(), 0, 1), cancellationToken);
         return await DeleteAsync(run, operation, node, replacement, cancellationToken);
     }
@@ -135,7 +143,7 @@ internal sealed class NodeReplacementStep(
     /// <summary>Deletes the PVCs before the pod, because a new pod would otherwise use them again.</summary>
     private async Task<ClusterStepResult> DeleteAsync(
         ClusterRun run,
-        RequestOperation operation,
+        TrackedOperation operation,
         NodeObjects node,
         NodeReplacement record,
         CancellationToken cancellationToken
@@ -169,8 +177,8 @@ internal sealed class NodeReplacementStep(
             if (GrowthRequest.AfterReplacement(live, record, observed) is { } growth)
             {
                 var action = growth.ToAction(AutomationFeature.VolumeGrowth, time.GetUtcNow());
-                await operations.RequestAsync(growth, action, live, observed, cancellationToken);
-                return new ClusterStepResult.Replan();
+                if (await operations.RequestAsync(growth, action, live, observed, cancellationToken) is not null)
+                    return new ClusterStepResult.Replan();
             }
 
             run.RecordOnce(EffectOf(run));

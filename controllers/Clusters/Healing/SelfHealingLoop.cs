@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
@@ -61,9 +62,9 @@ internal sealed class SelfHealingLoop(AutomationContext context, FailureObserver
     }
 
     /// <summary>A replacement is not withdrawn here, because only its step knows whether it has begun.</summary>
-    protected override bool MustWithdraw(WorkItem item, PendingRequest request)
+    protected override bool MustWithdraw(WorkItem item, KafkaOperation record)
     {
-        if (BalanceRequest.Parse(request.Value) is not { } moves)
+        if (record.Moves is not { } moves)
             return false;
         var cluster = ReadableClusters.Read(item.Live);
         return cluster.Spec.SelfHealing is not { Mode: AutomationMode.Apply }
@@ -102,10 +103,9 @@ internal sealed class SelfHealingLoop(AutomationContext context, FailureObserver
         if (nodes.FirstOrDefault(node => drained.Contains(node.Id)) is not { } broker)
             return null;
         var policy = cluster.Spec.SelfHealing!;
-        var request = new BalanceRequest([], [broker.Id]);
         return new Advice(
             ClusterRequest.Rebalance,
-            $"{request}",
+            new RebalanceRequest { Fill = [broker.Id] },
             $"fill {broker.Name}",
             $"{broker.Name} has returned after its drain",
             policy.Mode

@@ -1,10 +1,13 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Operations;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Clusters.Operations;
@@ -13,34 +16,28 @@ namespace GitOpsKafka.Controllers.Clusters.Operations;
 /// Keeps the records of a cluster in step with its live state. Every write is conditional, and throws a conflict if a
 /// person or another worker has written first. Thread-safe. See decision 0079.
 /// </summary>
-internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStore store, ResourceRecords records)
+internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStore store, TimeProvider time)
 {
-    /// <inheritdoc cref="ResourceRecords.AreAvailable"/>
-    public bool CanBeRecorded => records.AreAvailable;
+    /// <summary>Returns whether <see cref="UpdateAsync"/> has work to do.</summary>
+    public bool NeedUpdate(KubeObject live, ObservedState observed) =>
+        PlanDue(live, observed).Count > 0
+        || AnnotatedRequest.In(live).Any(request => request.FindCompleted(observed) is not null);
 
-    /// <summary>Returns whether <see cref="UpdateAsync"/> would write.</summary>
-    public static bool NeedUpdate(KubeObject live, ObservedState observed) =>
-        FindLeftover(live, observed) is not null || ResourceOperations.PlanUpdates(live, observed).Count > 0;
-
+    /// <summary>Updates the records of all types, and then removes the annotations that have their results.</summary>
     /// <param name="observed">Has the records from before the cluster was read, so that no ended request seems new.</param>
-    /// <returns>Whether something was written, so that the cluster must be observed again.</returns>
+    /// <returns>Whether the cluster must be observed again.</returns>
     public async Task<bool> UpdateAsync(KubeObject live, ObservedState observed, CancellationToken cancellationToken)
     {
-        if (FindLeftover(live, observed) is { } request)
-        {
-            await AnnotateAsync(live, request, value: null, cancellationToken);
-            return true;
-        }
-
-        var updates = ResourceOperations.PlanUpdates(live, observed);
+        var updates = PlanDue(live, observed);
         foreach (var update in updates)
-            await new TrackedOperation(store, update.Record).ApplyAsync(update, cancellationToken);
-        return updates.Count > 0;
+            await Track(update.Record).ApplyAsync(update, cancellationToken);
+        return updates.Count > 0 || await RemoveAnnotationAsync(live, observed, cancellationToken);
     }
 
     /// <summary>Creates the record of an automatic action.</summary>
-    /// <param name="observed">Has the current records.</param>
-    public Task RequestAsync(
+    /// <param name="observed">The observation from which the advice follows.</param>
+    /// <returns>Null if an unfinished record has the same target.</returns>
+    public async Task<KafkaOperation?> RequestAsync(
         Advice advice,
         AutomaticAction action,
         KubeObject live,
@@ -48,43 +45,101 @@ internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStor
         CancellationToken cancellationToken
     )
     {
-        var record = advice.Request.Open(advice.Value, action, live, observed);
-        return new TrackedOperation(store, record).SaveAsync(record.Status, cancellationToken);
+        if (advice.Open(action, live, observed) is not { } update)
+            return null;
+        await Track(update.Record).ApplyAsync(update, cancellationToken);
+        return update.Record;
     }
 
-    /// <summary>Returns the operations of a type that a step may advance, oldest first.</summary>
-    public IEnumerable<RequestOperation> Find(ClusterRun run, ClusterRequest type) =>
-        from request in type.PendingIn(run.Live, run.Observed)
-        where request.Record is { } record && (run.RecordFailure is null || record.IsRunning)
-        select Track(request, run.Live!);
+    /// <summary>Returns the operations of a type that a step may advance, in the order in which they run.</summary>
+    public IEnumerable<TrackedOperation> Find(ClusterRun run, OperationType type) =>
+        from record in type.PendingIn(run.Live, run.Observed)
+        where run.RecordFailure is null || record.IsRunning
+        select Track(record);
 
-    /// <param name="request">It must have a record.</param>
-    public RequestOperation Track(PendingRequest request, KubeObject live) =>
-        new(this, new TrackedOperation(store, request.Record!), live, request);
+    public TrackedOperation Track(KafkaOperation record) => new(store, record);
 
-    public Task<KubeObject?> ReadAsync(KubeObject live, CancellationToken cancellationToken) =>
-        kubernetes.GetAsync(live.Key, cancellationToken);
-
-    /// <param name="value">Null to remove the annotation.</param>
-    public Task<KubeObject> AnnotateAsync(
-        KubeObject live,
-        ClusterRequest request,
-        string? value,
+    /// <summary>Marks a finalization as running. Call it before its first write.</summary>
+    /// <returns>The wait if it has no record; otherwise null.</returns>
+    public async Task<ClusterStepResult.Wait?> StartFinalizationAsync(
+        ClusterRun run,
+        string target,
         CancellationToken cancellationToken
     )
     {
-        var metadata = new JsonObject
-        {
-            ["resourceVersion"] = live.ResourceVersion,
-            ["annotations"] = new JsonObject { [request.Annotation] = value },
-        };
-        return kubernetes.ApplyAsync(
-            live.ToApplyPatch("metadata", metadata),
-            ApplyOptions.WorkerPatch,
-            cancellationToken
-        );
+        var operation = Find(run, FinalizationOperation.Instance)
+            .FirstOrDefault(one => one.Record.Spec.Target == target);
+        if (operation is null)
+            return new ClusterStepResult.Wait(run.RecordWait);
+        await operation.StartAsync(cancellationToken);
+        return null;
     }
 
-    private static ClusterRequest? FindLeftover(KubeObject live, ObservedState observed) =>
-        ClusterRequest.All.FirstOrDefault(request => request.HasLeftover(live, observed));
+    /// <summary>
+    /// Ends an operation that has had no effect yet, if it was canceled or withdrawn. It reads the cluster again,
+    /// because a withdrawal does not change the record.
+    /// </summary>
+    /// <returns>Whether the operation has ended.</returns>
+    public async Task<bool> TryStopAsync(
+        ClusterRun run,
+        TrackedOperation operation,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = await kubernetes.GetAsync(run.Resource.Key, cancellationToken);
+        var unstarted = operation.Record with { Status = new KafkaOperationStatus() };
+        if (RecordPlanning.Review(unstarted, live, run.Observed)?.Result is not { } result)
+            return false;
+        await operation.FinishAsync(result.Phase, result.Message, cancellationToken);
+        return true;
+    }
+
+    private List<RecordUpdate> PlanDue(KubeObject live, ObservedState observed) =>
+        [
+            .. from type in ResourceKinds.Get(KafkaCluster.KindName).Operations
+            from update in RecordPlanning.Plan(type, live, observed)
+            where update.IsDueAt(store.Now)
+            select update,
+        ];
+
+    /// <summary>A restore without the records would run the request of such an annotation again.</summary>
+    /// <returns>Whether the cluster must be observed again.</returns>
+    private async Task<bool> RemoveAnnotationAsync(
+        KubeObject live,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var request in AnnotatedRequest.In(live))
+        {
+            if (request.FindCompleted(observed) is not { } record)
+                continue;
+
+            // Times have whole seconds, so a value that is set again in the second of its result would look like the
+            // first.
+            if (record.Status.Since == store.Now)
+            {
+                await Task.Delay(
+                    TimeSpan.FromMilliseconds(1000 - time.GetUtcNow().Millisecond),
+                    time,
+                    cancellationToken
+                );
+                return true;
+            }
+
+            var metadata = new JsonObject
+            {
+                ["resourceVersion"] = live.ResourceVersion,
+                ["annotations"] = new JsonObject { [request.Name] = null },
+            };
+            await kubernetes.ApplyAsync(
+                live.ToApplyPatch("metadata", metadata),
+                ApplyOptions.WorkerPatch,
+                cancellationToken
+            );
+            return true;
+        }
+
+        return false;
+    }
 }

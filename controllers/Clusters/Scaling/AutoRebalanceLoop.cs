@@ -10,6 +10,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
@@ -52,7 +53,7 @@ internal sealed class AutoRebalanceLoop(AutomationContext context, IKafkaAdminPr
     }
 
     /// <summary>The request would wait for a node that is down, and so prevent the drain of that node.</summary>
-    protected override bool MustWithdraw(WorkItem item, PendingRequest request)
+    protected override bool MustWithdraw(WorkItem item, KafkaOperation record)
     {
         var cluster = ReadableClusters.Read(item.Live);
         var facts = GateFacts.None.WithWindows(cluster, Context.Time.GetUtcNow());

@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Operations;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -32,7 +33,7 @@ internal sealed class PartitionReassigner(
     public async Task<ClusterStepResult?> AdvanceAsync(
         ClusterRun run,
         ClusterEffect.MovePartitions moves,
-        RequestOperation? operation,
+        TrackedOperation? operation,
         CancellationToken cancellationToken
     )
     {

@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Operations;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 
 namespace GitOpsKafka.Controllers.Clusters.Volumes;
 
@@ -14,7 +16,7 @@ internal sealed class VolumeBalancer(LogDirMover mover, PauseGate pauses)
     public async Task<ClusterStepResult?> AdvanceAsync(
         ClusterRun run,
         ImmutableSortedDictionary<int, LogDirPlan> plans,
-        RequestOperation operation,
+        TrackedOperation operation,
         CancellationToken cancellationToken
     )
     {
@@ -34,7 +36,7 @@ internal sealed class VolumeBalancer(LogDirMover mover, PauseGate pauses)
             await operation.StartAsync(cancellationToken);
         }
 
-        var reason = operation.Request.Action?.Reason;
+        var reason = operation.Record.Action?.Reason;
         return await mover.AdvanceAsync(run, $"balance the volumes, because {reason}", plans, cancellationToken);
     }
 }

@@ -11,6 +11,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -76,7 +77,7 @@ public closed record ClusterEffect : Effect
     }
 
     /// <summary>An effect that a <see cref="ClusterRequest"/> causes, and that waits for no other effect.</summary>
-    public abstract record Repair(ClusterRequest Request) : ClusterEffect
+    public abstract record Repair(OperationType Request) : ClusterEffect
     {
         /// <summary>Why the worker has requested the repair; null if a user has.</summary>
         public string? Reason { get; init; }
@@ -119,7 +120,7 @@ public closed record ClusterEffect : Effect
         public override string Describe() =>
             Sizes.IsEmpty
                 ? "discard a request to grow volumes that the spec does not allow"
-                : GrowthRequest.Describe(Sizes) + Because;
+                : new GrowthRequest { Sizes = Sizes }.Describe() + Because;
 
         public override RiskClass Risk => RiskClass.Safe;
     }

@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Tests.Support.Generated.Model;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
@@ -61,20 +62,20 @@ public sealed class CanceledRequestTests
         });
 
     [Theory]
-    [InlineData("gitopskafka.io/rebalance", "drain=1")]
-    [InlineData("gitopskafka.io/replace", "1")]
-    public void Fulfilled_request_is_recorded_as_applied(string annotation, string value) =>
+    [InlineData("gitopskafka.io/rebalance", "drain=1", "rebalance")]
+    [InlineData("gitopskafka.io/replace", "1:ticket-17", "replacement")]
+    public void Fulfilled_request_is_recorded_as_applied(string annotation, string value, string type) =>
         OperatedCluster.Run(Spec, async cluster =>
         {
             await cluster.AnnotateAsync(annotation, value);
             await cluster.WaitUntilAsync(() => cluster.Live.Annotation(annotation) is null);
             await cluster.AssertConvergesAsync();
 
-            var request = ClusterRequest.All.Single(request => request.Annotation == annotation);
+            var request = ClusterRequest.All.Single(request => request.Name == type);
             Assert.IsType<PlatformEvent.ChangeApplied>(OutcomeOf(cluster, request));
         });
 
-    private static PlatformEvent OutcomeOf(OperatedCluster cluster, ClusterRequest request)
+    private static PlatformEvent OutcomeOf(OperatedCluster cluster, OperationType request)
     {
         var events = cluster.Platform.Events;
         var id = events

@@ -30,7 +30,7 @@ public sealed class DeletedPvcTests
             {
                 // A worker has stopped between the deletion of the PVC and that of the pod.
                 var record = new NodeReplacement(1, pod.Uid, [pvc.Uid], new Dictionary<string, Quantity>());
-                await cluster.StoreRequestAsync(ClusterRequest.Replace, "1", record);
+                await cluster.StoreRequestAsync(ClusterRequest.Replace, new ReplacementRequest { NodeId = 1 }, record);
             }
             if (hasCrashed)
             {

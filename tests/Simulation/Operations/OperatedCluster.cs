@@ -110,12 +110,12 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
         );
 
     /// <summary>Stores the record of an automatic action, as an earlier worker could have left it.</summary>
-    public Task StoreRequestAsync(ClusterRequest type, string value, object? state = null)
+    public Task StoreRequestAsync(OperationType type, IRequestParameters parameters, object? state = null)
     {
         var feature = type == ClusterRequest.Grow ? AutomationFeature.VolumeGrowth : AutomationFeature.SelfHealing;
-        var action = new Advice(type, value, $"{type.Name} {value}", "of a test", AutomationMode.Apply);
+        var action = new Advice(type, parameters, parameters.Describe(), "of a test", AutomationMode.Apply);
         var now = Platform.Environment.Clock.GetUtcNow();
-        var record = type.Open(value, action.ToAction(feature, now), Live, ObservedState.Unknown);
+        var record = action.Open(action.ToAction(feature, now), Live, ObservedState.Unknown)!.Record;
         if (state is not null)
             record = record with { Status = record.Status.WithState(state) with { Phase = OperationPhase.Running } };
         return Kubernetes.ApplyAsync(record.ToObject(), new ApplyOptions(MetadataKeys.FieldManager), default);

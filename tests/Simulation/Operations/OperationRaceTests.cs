@@ -1,5 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Tests.Support.Generated.Model;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
@@ -48,7 +50,30 @@ public sealed class OperationRaceTests
         });
 
     [Fact]
-    public void Request_that_is_repeated_before_the_result_of_the_first_one_runs_again() =>
+    public void Annotation_is_removed_after_a_crash_that_follows_the_result() =>
+        OperatedCluster.Run(Spec, async cluster =>
+        {
+            var user = await RacingUser.JoinAsync(cluster.Platform);
+            var name = ClusterRequest.Replace.Annotation;
+            var crash = user.ActOnceAsync(
+                () => PhasesOf(cluster) is ["Succeeded"],
+                () =>
+                {
+                    user.CrashWorker();
+                    return Task.CompletedTask;
+                }
+            );
+
+            await cluster.AnnotateAsync(name, "1");
+            await cluster.WaitUntilAsync(() => cluster.Live.Annotation(name) is null);
+            await cluster.AssertConvergesAsync();
+
+            await crash;
+            Assert.Equal(["Succeeded"], PhasesOf(cluster));
+        });
+
+    [Fact]
+    public void Value_that_is_set_again_immediately_stays_and_only_a_new_suffix_runs() =>
         OperatedCluster.Run(Spec, async cluster =>
         {
             var user = await RacingUser.JoinAsync(cluster.Platform);
@@ -56,16 +81,87 @@ public sealed class OperationRaceTests
             await cluster.AnnotateAsync(name, "1");
             var repetition = user.ActOnceAsync(
                 () => cluster.Live.Annotation(name) is null,
+                () => cluster.AnnotateAsync(name, "1")
+            );
+
+            await cluster.WaitAsync(minutes: 5);
+
+            await repetition;
+            Assert.Equal(["Succeeded"], PhasesOf(cluster));
+            Assert.Equal("1", cluster.Live.Annotation(name));
+            Assert.Equal("RequestRepeated", cluster.Live.FindCondition("RequestsHealthy")?.Reason);
+
+            await cluster.AnnotateAsync(name, "1:again");
+            await cluster.WaitUntilAsync(() => cluster.Live.Annotation(name) is null);
+            await cluster.AssertConvergesAsync();
+
+            Assert.Equal(["Succeeded", "Succeeded"], PhasesOf(cluster));
+            Assert.Null(cluster.Live.FindCondition("RequestsHealthy"));
+        });
+
+    [Fact]
+    public void Value_that_ran_for_a_predecessor_of_the_cluster_does_not_run_again() =>
+        OperatedCluster.Run(Spec, async cluster =>
+        {
+            var (name, pvcs) = (ClusterRequest.Replace.Annotation, cluster.UidsOf(ResourceType.PersistentVolumeClaims));
+            var json = cluster.Live.ToNode();
+            json["metadata"]!["annotations"]![name] = "1";
+            var request = ClusterRequest.Replace.FindAnnotated(KubeObject.Of(cluster.Live.Key.Type, json))! with
+            {
+                ResourceUid = "predecessor",
+                KnownResult = new KafkaOperationStatus { Phase = OperationPhase.Succeeded },
+            };
+            var record = RecordPlanning.Open(request, latest: null, new RequestOrigin("kubectl", null, "ada"))!.Record;
+            var now = cluster.Platform.Environment.Clock.GetUtcNow();
+            record = record with { Status = record.Status with { Since = now.AddHours(-1), UpdatedAt = now } };
+            await cluster.Kubernetes.ApplyAsync(record.ToObject(), new ApplyOptions("restore"), default);
+
+            await cluster.AnnotateAsync(name, "1");
+            await cluster.PushAsync($"{Spec}, image: 'example.com/kafka:4.3.1'");
+            await cluster.WaitAsync(minutes: 5);
+
+            Assert.Equal(pvcs, cluster.UidsOf(ResourceType.PersistentVolumeClaims));
+            Assert.Equal(["Succeeded"], PhasesOf(cluster));
+            Assert.Equal("RequestRepeated", cluster.Live.FindCondition("RequestsHealthy")?.Reason);
+        });
+
+    [Fact]
+    public void Withdrawn_value_runs_when_it_returns() => OperatedCluster.Run(Spec, async cluster =>
+        {
+            var name = ClusterRequest.Replace.Annotation;
+            await cluster.CreateTopicAsync("single", partitions: 4, replicas: 1);
+            await cluster.AnnotateAsync(name, "1");
+            await cluster.WaitUntilAsync(() => cluster.Status.Contains("another in-sync replica of single-"));
+            await cluster.AnnotateAsync(name, "");
+            await cluster.WaitUntilAsync(() => PhasesOf(cluster) is ["Withdrawn"]);
+            await cluster.Admin.DeleteTopicAsync("single", default);
+
+            await cluster.AnnotateAsync(name, "1");
+            await cluster.WaitUntilAsync(() => cluster.Live.Annotation(name) is null);
+
+            Assert.Equal(["Succeeded", "Withdrawn"], PhasesOf(cluster).Order(StringComparer.Ordinal));
+        });
+
+    [Fact]
+    public void Finalization_is_running_before_its_write() =>
+        OperatedCluster.Run($"version: 4.2.1, {Spec}", async cluster =>
+        {
+            var user = await RacingUser.JoinAsync(cluster.Platform);
+            string[] phases = [];
+            var write = user.ActOnceAsync(
+                () => IsFinalized(cluster),
                 () =>
                 {
-                    user.CrashWorker();
-                    return cluster.AnnotateAsync(name, "1");
+                    phases = PhasesOf(cluster);
+                    return Task.CompletedTask;
                 }
             );
 
-            await cluster.WaitUntilAsync(() => PhasesOf(cluster) is ["Succeeded", "Succeeded"]);
+            await cluster.PushAsync($"version: 4.3.1, upgrade: {{finalize: Auto}}, {Spec}");
+            await cluster.WaitUntilAsync(() => PhasesOf(cluster) is ["Succeeded"]);
 
-            await repetition;
+            await write;
+            Assert.Equal(["Running"], phases);
         });
 
     [Fact]

@@ -37,6 +37,18 @@ public sealed class ReplaceCommandTests : IDisposable
         });
 
     [Fact]
+    public void Second_command_replaces_the_same_node_again() => OperatedCluster.Run(Spec, async cluster =>
+        {
+            Assert.Equal(0, await ReplaceAsync(cluster, "1"));
+            await cluster.AssertConvergesAsync();
+            var pvcs = cluster.UidsOf(ResourceType.PersistentVolumeClaims);
+
+            Assert.Equal(0, await ReplaceAsync(cluster, "1"));
+
+            Assert.Single(cluster.UidsOf(ResourceType.PersistentVolumeClaims).Except(pvcs));
+        });
+
+    [Fact]
     public void Request_outlives_the_timeout_and_its_cancellation_is_not_a_success() =>
         OperatedCluster.Run(Spec, async cluster =>
         {
@@ -69,7 +81,7 @@ public sealed class ReplaceCommandTests : IDisposable
             await cluster.WaitAsync(minutes: 1);
             await ReplaceAsync(cluster, "1", isDryRun: true);
             Assert.Contains("Could not check whether the other nodes have all its data: ", _output.ToString());
-            Assert.Null(ClusterRequest.Replace.ValueIn(cluster.Live));
+            Assert.Null(cluster.Live.Annotation(ClusterRequest.Replace.Annotation));
         });
 
     private Task<int> ReplaceAsync(OperatedCluster cluster, string node, int minutes = 10, bool isDryRun = false)

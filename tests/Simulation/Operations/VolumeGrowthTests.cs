@@ -1,5 +1,6 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
@@ -115,7 +116,9 @@ public sealed class VolumeGrowthTests
     public void Record_cannot_exceed_what_the_spec_allows() =>
         OperatedCluster.Run(Spec("{maxSize: 30Gi}"), async cluster =>
         {
-            await cluster.StoreRequestAsync(ClusterRequest.Grow, $"{Pvc}=1Ti,data-0-orders-controllers-0=1Ti,x");
+            string[] pvcs = [Pvc, "data-0-orders-controllers-0", "unknown"];
+            var sizes = pvcs.ToDictionary(name => name, _ => Quantity.Parse("1Ti"));
+            await cluster.StoreRequestAsync(ClusterRequest.Grow, new GrowthRequest { Sizes = sizes });
             await cluster.WaitAsync(minutes: 1);
 
             await cluster.AssertConvergesAsync();

@@ -20,8 +20,8 @@ internal static class AutomationCases
             "KC-169",
             Update(Prod, Replacing("1,2")),
             "metadata.annotations[gitopskafka.io/replace]: Invalid value: \"1,2\": "
-                + "must be the ID of one broker or controller",
-            Update(Prod, Replacing("1001"))
+                + "must be the ID of one broker or controller, with an optional suffix after a colon",
+            Update(Prod, Replacing("1001:2027-01-10"))
         ),
         Denies(
             "KC-170",

@@ -241,8 +241,8 @@ internal static class GeneralCases
             "KC-139",
             Update(Prod, WithRebalanceAnnotation("sideways")),
             "metadata.annotations[gitopskafka.io/rebalance]: Invalid value: \"sideways\": "
-                + "must be all, or name brokers, such as drain=3 or fill=4,5",
-            Update(Prod, WithRebalanceAnnotation("drain=2"))
+                + "must be all, or name brokers, such as drain=3 or fill=4,5, with an optional suffix after a colon",
+            Update(Prod, WithRebalanceAnnotation("drain=2:ticket-17"))
         ),
         Denies(
             "KC-139",

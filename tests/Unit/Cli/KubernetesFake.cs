@@ -21,6 +21,9 @@ internal sealed class KubernetesFake : KubernetesApiStub
     /// <summary>Returns the live object that results from applying an object with a field manager.</summary>
     public Func<KubeObject, string, KubeObject>? OnApply { get; set; }
 
+    /// <summary>Runs before a watch receives an event.</summary>
+    public Action<WatchEvent>? OnWatchEvent { get; set; }
+
     public void Add(World world)
     {
         foreach (var live in world.Observed.Objects.Values.SelectMany(objects => objects.Values))
@@ -79,7 +82,10 @@ internal sealed class KubernetesFake : KubernetesApiStub
     )
     {
         await foreach (var change in _changes.Reader.ReadAllAsync(cancellationToken))
+        {
+            OnWatchEvent?.Invoke(change);
             yield return change;
+        }
     }
 
     public override Task<KubeObject?> GetAsync(ObjectKey key, CancellationToken cancellationToken) =>

@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
@@ -8,6 +10,9 @@ namespace GitOpsKafka.Tests.Unit.Cli;
 
 public sealed class RebalanceApplyCommandTests : IDisposable
 {
+    /// <summary>The suffix that the command adds to a value.</summary>
+    private static readonly string Suffix = $":20260301-150000-{Cluster(null).ResourceVersion}";
+
     private readonly CliHarness _harness = new();
     private readonly List<string> _requests = [];
 
@@ -34,13 +39,13 @@ public sealed class RebalanceApplyCommandTests : IDisposable
         _harness.Input = input;
         _harness.Kubernetes.SendWatchEvent(
             WatchEventType.Modified,
-            Cluster("drain=0", "move partitions off broker 0: 1 of 3 partitions moved")
+            Cluster($"drain=0{Suffix}", "move partitions off broker 0: 1 of 3 partitions moved")
         );
-        _harness.Kubernetes.SendWatchEvent(WatchEventType.Modified, Cluster("handled"));
+        Complete($"drain=0{Suffix}");
 
         var result = await ApplyAsync(["--drain", "0", .. options]);
 
-        Assert.Equal(["gitopskafka-cli: drain=0"], _requests);
+        Assert.Equal([$"gitopskafka-cli: drain=0{Suffix}"], _requests);
         Assert.Equal(0, result.Code);
         Assert.EndsWith(
             "move partitions off broker 0: 1 of 3 partitions moved\nrebalance complete\n",
@@ -60,7 +65,7 @@ public sealed class RebalanceApplyCommandTests : IDisposable
     public async Task Apply_resumes_watching_the_same_request_and_rejects_a_different_one()
     {
         _harness.Kubernetes.Add(Cluster("drain=0"));
-        _harness.Kubernetes.SendWatchEvent(WatchEventType.Modified, Cluster("handled"));
+        Complete("drain=0");
 
         Assert.StartsWith(
             "error: another rebalance (drain=0) is already requested",
@@ -72,11 +77,23 @@ public sealed class RebalanceApplyCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Value_that_has_already_run_is_not_a_pending_request()
+    {
+        _harness.Kubernetes.Add(Cluster("drain=0"));
+        _harness.Kubernetes.Add(SucceededRecord("drain=0"));
+        Complete($"drain=0{Suffix}");
+
+        Assert.Equal(0, (await StatusAsync()).Code);
+        Assert.Equal(0, (await ApplyAsync("--drain", "0", "--yes")).Code);
+        Assert.Equal([$"gitopskafka-cli: drain=0{Suffix}"], _requests);
+    }
+
+    [Fact]
     public async Task Apply_stops_waiting_when_the_rebalance_is_stalled()
     {
         _harness.Kubernetes.SendWatchEvent(
             WatchEventType.Modified,
-            Cluster("drain=0", "broker 0 cannot go", "BrokersCannotBeDrained")
+            Cluster($"drain=0{Suffix}", "broker 0 cannot go", "BrokersCannotBeDrained")
         );
 
         var result = await ApplyAsync("--drain", "0", "--yes");
@@ -98,8 +115,8 @@ public sealed class RebalanceApplyCommandTests : IDisposable
             new CliResult(
                 2,
                 "",
-                "error: the rebalance annotation was removed: the rebalance was canceled, or it completed "
-                    + "while the watch was disconnected\n"
+                "error: the rebalance annotation was removed: the rebalance was canceled, or you may not "
+                    + "read the KafkaOperation with its result\n"
             ),
             await ApplyAsync("--drain", "0", "--yes")
         );
@@ -115,7 +132,7 @@ public sealed class RebalanceApplyCommandTests : IDisposable
 
         Assert.Equal(130, result.Code);
         Assert.StartsWith("stopped watching, but the rebalance continues", result.Error, StringComparison.Ordinal);
-        Assert.Equal(["gitopskafka-cli: all"], _requests);
+        Assert.Equal([$"gitopskafka-cli: all{Suffix}"], _requests);
     }
 
     [Fact]
@@ -133,6 +150,27 @@ public sealed class RebalanceApplyCommandTests : IDisposable
         _harness.Kubernetes.Add(Cluster("all", "12 of 40 partitions moved"));
 
         Assert.Equal(new CliResult(1, "all: reconciling, 12 of 40 partitions moved\n", ""), await StatusAsync());
+    }
+
+    /// <summary>Stores the result of a value after the earlier events, and then removes the annotation.</summary>
+    private void Complete(string value)
+    {
+        var completed = Cluster(null);
+        _harness.Kubernetes.OnWatchEvent = change =>
+        {
+            if (ReferenceEquals(change.Object, completed))
+                _harness.Kubernetes.Add(SucceededRecord(value));
+        };
+        _harness.Kubernetes.SendWatchEvent(WatchEventType.Modified, completed);
+    }
+
+    private static KubeObject SucceededRecord(string value)
+    {
+        var request = ClusterRequest.Rebalance.FindAnnotated(Cluster(value))! with
+        {
+            KnownResult = new KafkaOperationStatus { Phase = OperationPhase.Succeeded },
+        };
+        return RecordPlanning.Open(request, latest: null, new RequestOrigin("kubectl", null, "ada"))!.Record.ToObject();
     }
 
     /// <summary>Returns a live cluster with the given rebalance request.</summary>

@@ -46,7 +46,7 @@ public sealed class ReplaceCommandTests : IDisposable
 
     [Theory]
     [InlineData("gitopskafka.io/replace", "2", "another replacement (2) is already requested; wait for it")]
-    [InlineData("gitopskafka.io/replace", "handled", "a node is being replaced")]
+    [InlineData("gitopskafka.io/replace", "2:ticket-17", "another replacement (2) is already requested")]
     [InlineData(MetadataKeys.Suspend, "true", "is suspended; resume it first with: gitopskafka resume")]
     public async Task Busy_or_suspended_cluster_is_rejected(string annotation, string value, string message)
     {

@@ -1,8 +1,10 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Health;
+using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Clusters.Quorums;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Tests.Support.Workers;
@@ -19,11 +21,17 @@ internal static class ShortLivedWorker
     public static async Task<Change?> PlanAsync(SimulatedPlatform platform, DesiredResource desired)
     {
         await using var provider = platform.WorkerServices().BuildServiceProvider();
-        return Planner.PlanOne(
-            desired,
-            World.Commit,
-            await provider.GetRequiredService<ClusterReader>().ObserveClusterAsync(desired.Manifest.Key, default)
-        );
+        var (reader, key) = (provider.GetRequiredService<ClusterReader>(), desired.Manifest.Key);
+        var observed = await reader.ObserveWithOperationsAsync(key, known: null, default);
+
+        // No loop runs that would create the record of an annotation.
+        if (observed.Find(key) is { } live && AnnotatedRequest.In(live).Any())
+        {
+            await provider.GetRequiredService<ClusterOperations>().UpdateAsync(live, observed, default);
+            observed = await reader.ObserveWithOperationsAsync(key, live, default);
+        }
+
+        return Planner.PlanOne(desired, World.Commit, observed);
     }
 
     /// <summary>Applies one change with the platform's own clients.</summary>

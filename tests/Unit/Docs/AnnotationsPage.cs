@@ -59,6 +59,7 @@ internal static class AnnotationsPage
             "gitopskafka.io/rebalance",
             "KafkaCluster",
             "Requests one [rebalance](../guides/scaling.md#rebalance-partitions): `all`, `drain=3` or `fill=4,5`. "
+                + "Each value runs once, so add a suffix to repeat one, as in `all:2027-01`. "
                 + "GitOpsKafka removes the annotation when the replicas have moved.",
         ],
         [
@@ -70,7 +71,8 @@ internal static class AnnotationsPage
             "gitopskafka.io/replace",
             "KafkaCluster",
             "Requests the [replacement](../guides/node-maintenance.md#replace-a-node) of the node with this "
-                + "ID. GitOpsKafka removes the annotation when the old PVCs are gone.",
+                + "ID. Each value runs once, so add a suffix to repeat one, as in `1:2027-01-10`. "
+                + "GitOpsKafka removes the annotation when the old PVCs are gone.",
         ],
         [
             "gitopskafka.io/restart-for",

@@ -105,6 +105,7 @@ internal static partial class ReasonScanner
         "ReadWriteOnce",
         "Reconciling",
         "RecoveryPointHealthy",
+        "RequestsHealthy",
         "ResolvedRefs",
         "ResourcesHealthy",
         "RestProxy",

@@ -792,6 +792,18 @@ internal static class ReasonsPage
             "The cluster has several brokers, but a topic such as `__consumer_offsets` has one replica.",
             "Raise its replication factor. See [Scaling](../guides/scaling.md#replicate-the-internal-topics).",
         ],
+        [
+            "RequestRepeated",
+            "`RequestsHealthy=False`",
+            "The value of the annotation `rebalance` or `replace` has already run, so it starts nothing.",
+            "Add a new suffix, or remove the annotation. See [Repeated requests](../guides/operations.md#repeated-requests).",
+        ],
+        [
+            "RequestNotRecorded",
+            "`RequestsHealthy=Unknown`",
+            "The annotation `rebalance` or `replace` has no KafkaOperation yet, so it has not started.",
+            "If it persists, check the worker's roles and the quota for that kind.",
+        ],
         ["CertificatesValid", "`CertificatesHealthy=True`", "No certificate is overdue for renewal.", "None."],
         [
             "CertificateExpired",

@@ -56,13 +56,19 @@ public sealed class HealingDecision(
         Replace(failure) with
         {
             Request = ClusterRequest.Remount,
-            Value = RemountRequest.ValueOf(failure.Node.Pod!),
+            Parameters = new RemountRequest { Pod = failure.Node.Pod!.Name, PodUid = failure.Node.Pod.Uid },
             Action = ClusterEffect.RemountVolumes.ActionFor(failure.Node.Name),
             Obstacle = FindRemountObstacle(failure),
         };
 
     private Advice Replace(NodeFailure failure) =>
-        new(ClusterRequest.Replace, $"{failure.Node.Id}", $"replace {failure.Node.Name}", failure.Loss!, Policy.Mode)
+        new(
+            ClusterRequest.Replace,
+            new ReplacementRequest { NodeId = failure.Node.Id },
+            $"replace {failure.Node.Name}",
+            failure.Loss!,
+            Policy.Mode
+        )
         {
             Delay = Advice.DescribeDelay(failure.LostFor, Policy.ReplaceAfter),
             Obstacle = FindReplacementObstacle(failure),
@@ -73,7 +79,7 @@ public sealed class HealingDecision(
         var request = new BalanceRequest([failure.Node.Id], []);
         return new(
             ClusterRequest.Rebalance,
-            $"{request}",
+            RebalanceRequest.Of(request),
             $"drain {failure.Node.Name}",
             $"{failure.Node.Name} is down",
             Policy.Mode

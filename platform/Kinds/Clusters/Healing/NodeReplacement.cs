@@ -1,5 +1,4 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
@@ -24,6 +23,14 @@ public sealed record NodeReplacement(
     /// <summary>Returns the replacement that is about to delete something or has done so, or null.</summary>
     public static NodeReplacement? RecordedIn(KafkaOperation? record) =>
         record?.Status.ReadState<NodeReplacement>() is { Pvcs: not null } begun ? begun : null;
+
+    /// <summary>
+    /// Returns whether the node has received all its PVCs after a request. Another operation has then replaced it, such
+    /// as self-healing, or the same request with a record that is lost.
+    /// </summary>
+    public static bool IsOutdated(KafkaOperation record, NodeObjects node) =>
+        !node.Pvcs.IsEmpty
+        && node.Pvcs.All(pvc => pvc.At("metadata", "creationTimestamp")?.GetDateTimeOffset() > record.Spec.RequestedAt);
 
     public static NodeReplacement Of(NodeObjects node) =>
         new(
@@ -59,13 +66,13 @@ public sealed record NodeReplacement(
     internal static IEnumerable<ClusterEffect.Repair> Plan(KubeObject live, ObservedState observed)
     {
         if (
-            ClusterRequest.Replace.PendingIn(live, observed) is not [var request, ..]
-            || NumberList.ParseOne(request.Value) is not { } id
+            ClusterRequest.Replace.PendingIn(live, observed) is not [var record, ..]
             || !ReadableClusters.Contains(live)
         )
             yield break;
 
+        var id = ClusterRequest.Replace.ParametersOf(record).NodeId;
         var node = NodeObjects.Of(ReadableClusters.Read(live), observed).FirstOrDefault(node => node.Id == id);
-        yield return new ClusterEffect.ReplaceNode(id, node?.Name) { Reason = request.Action?.Reason };
+        yield return new ClusterEffect.ReplaceNode(id, node?.Name) { Reason = record.Action?.Reason };
     }
 }

@@ -1,23 +1,26 @@
+using System.ComponentModel;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
 
-/// <summary>
-/// The request of self-healing to recreate a pod. It has the UID, so it never deletes a second pod. Pure.
-/// </summary>
-internal static class RemountRequest
+/// <summary>The request of self-healing to recreate a pod. Immutable.</summary>
+public sealed record RemountRequest : IRequestParameters
 {
-    public static string ValueOf(PodView pod) => $"{pod.Name}/{pod.Uid}";
+    [Description("The name of the pod.")]
+    public string Pod { get; init; } = "";
 
-    public static IEnumerable<ClusterEffect.Repair> Plan(KubeObject live, ObservedState observed)
-    {
-        if (
-            ClusterRequest.Remount.PendingIn(live, observed) is [var request, ..]
-            && request.Value.Split('/') is [var pod, var uid]
-            && ReadableClusters.Contains(live)
-        )
-            yield return new ClusterEffect.RemountVolumes(pod, uid) { Reason = request.Action?.Reason };
-    }
+    [Description("The UID of the pod, so that the operation never deletes a second pod.")]
+    public string PodUid { get; init; } = "";
+
+    public string ToTarget() => $"{Pod}/{PodUid}";
+
+    public string Describe() => ClusterEffect.RemountVolumes.ActionFor(Pod);
+
+    internal static IEnumerable<ClusterEffect.Repair> Plan(KubeObject live, ObservedState observed) =>
+        from record in ClusterRequest.Remount.PendingIn(live, observed).Take(1)
+        where ReadableClusters.Contains(live)
+        let request = ClusterRequest.Remount.ParametersOf(record)
+        select new ClusterEffect.RemountVolumes(request.Pod, request.PodUid) { Reason = record.Action?.Reason };
 }

@@ -38,7 +38,7 @@ public static class ChangeStart
 
     /// <summary>Returns when the current rebalance was requested, or null if there is no request.</summary>
     public static DateTimeOffset? OfRebalance(KubeObject? live, ObservedState observed) =>
-        ClusterRequest.Rebalance.PendingIn(live, observed).FirstOrDefault()?.RequestedAt;
+        ClusterRequest.Rebalance.PendingIn(live, observed).FirstOrDefault()?.Spec.RequestedAt;
 
     /// <summary>
     /// Returns when a rolling restart began to affect clients. It is the same for all commits that continue the

@@ -30,6 +30,9 @@ public sealed class FinalizationOperation : OperationType
 
     public override OperationResult? Conclude(KafkaOperation record, KubeObject live, ObservedState observed)
     {
+        if (FindRequests(live, observed).Any(request => request.Target == record.Spec.Target))
+            return OperationResult.Withdrawn("another record replaces this one");
+
         var cluster = ReadableClusters.Read(live);
         if (record.Spec.Target == MigrationPlanning.Target)
         {
@@ -72,22 +75,21 @@ public sealed class FinalizationOperation : OperationType
         };
     }
 
-    public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
+    public override IEnumerable<OperationRequest> FindRequests(KubeObject resource, ObservedState observed)
     {
-        var cluster = ReadableClusters.Read(live);
+        if (ReadableClusters.TryRead(resource) is not { } cluster)
+            yield break;
         if (cluster.Spec.Zookeeper is null && LiveMigration.Of(cluster, observed)?.Phase == MigrationPhase.DualWrite)
-            yield return new DueOperation(MigrationPlanning.Target, "finalize the migration to KRaft");
+            yield return RequestOfState(resource, MigrationPlanning.Target, "finalize the migration to KRaft");
         if (SecurityConversion.Of(cluster, observed) is { AwaitsEnforcement: true })
-            yield return new DueOperation(SecurityPlanning.Target, "enforce the ACLs");
+            yield return RequestOfState(resource, SecurityPlanning.Target, "enforce the ACLs");
         if (
             KafkaVersions.Find(cluster.Spec.Version) is { } version
-            && FinalizePlanning.TargetMetadataVersion(version, live) is { } metadataVersion
+            && FinalizePlanning.TargetMetadataVersion(version, resource) is { } metadataVersion
         )
         {
-            yield return new DueOperation(
-                version.Text,
-                $"finalize the upgrade to Kafka {version.Text}, which prevents a downgrade"
-            )
+            var description = $"finalize the upgrade to Kafka {version.Text}, which prevents a downgrade";
+            yield return RequestOfState(resource, version.Text, description) with
             {
                 State = new Goal(metadataVersion),
             };

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
@@ -8,20 +10,20 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 /// <summary>Builds the changes of a cluster that no edit of its manifest causes, and whose ID is fixed. Pure.</summary>
 internal static class FixedChanges
 {
-    /// <summary>Returns the change that performs a request.</summary>
+    /// <summary>Returns the change that performs the record of a request.</summary>
     public static Change ForRequest(
         ResourceDifference difference,
         string id,
-        PendingRequest request,
+        KafkaOperation record,
         ImmutableArray<Effect> effects
-    ) =>
-        Create(
-            difference,
-            id,
-            request.CauseOf(difference),
-            Comparison.Delta(request.Type.Path, null, request.Value),
-            effects
-        );
+    )
+    {
+        var cause = record.Action is { } action
+            ? new Cause.FromKubectl(difference.Commit, [MetadataKeys.WorkerManager]) { Reason = action.Reason }
+            : new Cause.FromKubectl(difference.Commit, record.Spec.RequestedBy is { } managers ? [managers] : []);
+        var delta = Comparison.Delta(OperationType.Of(record)!.Path, null, record.Spec.Target);
+        return Create(difference, id, cause, delta, effects);
+    }
 
     /// <summary>Returns the change that makes an upgrade, a migration or the ACLs final.</summary>
     /// <param name="status">The field of the status that the change advances.</param>

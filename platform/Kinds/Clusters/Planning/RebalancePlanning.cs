@@ -15,15 +15,13 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 internal static class RebalancePlanning
 {
     /// <summary>
-    /// The length of each half of a change id. The first half identifies the request, and the second half its time.
+    /// The length of each half of a change id. The first half identifies the moves, and the second half their record.
     /// </summary>
     private const int IdPartLength = 20;
 
     /// <returns>Null if there is no request.</returns>
     public static BalanceRequest? RequestOf(KubeObject? live, ObservedState observed) =>
-        ClusterRequest.Rebalance.PendingIn(live, observed) is [var pending, ..]
-            ? BalanceRequest.Parse(pending.Value)
-            : null;
+        ClusterRequest.Rebalance.PendingIn(live, observed).FirstOrDefault()?.Moves;
 
     /// <summary>Plans the rebalance as a separate change, when no other work remains.</summary>
     /// <returns>Null if there is no request, or if another change is being continued.</returns>
@@ -31,8 +29,8 @@ internal static class RebalancePlanning
     {
         if (difference.Live is not { } live || PlanMoves(live, cluster, observed) is not { } moves)
             return null;
-        var request = ClusterRequest.Rebalance.PendingIn(live, observed)[0];
-        var requestHash = Planner.Hash(["rebalance", difference.Desired.Key.ToString(), live.Uid, request.Value])[
+        var record = ClusterRequest.Rebalance.PendingIn(live, observed)[0];
+        var requestHash = Planner.Hash(["rebalance", difference.Desired.Key.ToString(), live.Uid, record.Spec.Target])[
             ..IdPartLength
         ];
         // Another change that only waits for its nodes performs the moves too, because a node may never return.
@@ -41,8 +39,8 @@ internal static class RebalancePlanning
             !moves.CannotDrain && (nodes.AwaitsOnlyLostMachines || (!moves.Request.Drain.IsEmpty && !nodes.IsSettled));
         if (difference.ChangeId?.StartsWith(requestHash, StringComparison.Ordinal) == false && !isRepair)
             return null;
-        var id = difference.ChangeId ?? requestHash + Planner.Hash([request.Occurrence])[..IdPartLength];
-        var change = FixedChanges.ForRequest(difference, id, request, [moves]);
+        var id = difference.ChangeId ?? requestHash + Planner.Hash([record.Occurrence])[..IdPartLength];
+        var change = FixedChanges.ForRequest(difference, id, record, [moves]);
         return change with { Blocked = PartitionMovePlanning.CheckDrainable(moves) };
     }
 

@@ -23,22 +23,9 @@ public static class ActionResults
         return finished.OrderBy(record => record.Status.Since).Aggregate(status, Add);
     }
 
-    /// <returns>Null if a user has made the request.</returns>
-    internal static AutomaticAction? ActionOf(KafkaOperationSpec spec) =>
-        spec is { Feature: { } feature, RequestedAt: { } since }
-            ? new AutomaticAction
-            {
-                Feature = feature,
-                State = ActionState.Requested,
-                Action = spec.Description,
-                Reason = spec.RequestedBy ?? "",
-                Since = since,
-            }
-            : null;
-
     private static AutomationStatus Add(AutomationStatus status, KafkaOperation record)
     {
-        if (ActionOf(record.Spec) is not { } action)
+        if (record.Action is not { } action)
             return status;
         var isCompleted = record.Status.Phase == OperationPhase.Succeeded;
         var result = isCompleted
@@ -52,9 +39,9 @@ public static class ActionResults
 
         // After a change of worker, the loop may never have seen the request in its cache.
         if (isCompleted)
-            status = status.WithRequest(record.Spec.Target, action);
+            status = status.WithRequest(record);
         else if (record.Status.Phase == OperationPhase.Withdrawn)
-            status = status.WithoutRequest(record.Spec.Target);
+            status = status.WithoutRequest(record);
         return status.WithResult(result);
     }
 

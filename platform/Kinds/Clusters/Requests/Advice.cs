@@ -1,13 +1,22 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
 
 /// <summary>The next action that an automatic feature has found. Immutable.</summary>
-/// <param name="Value">The target of the request.</param>
+/// <param name="Request">One of the types of <see cref="ClusterRequest"/>.</param>
 /// <param name="Action">An imperative phrase, such as <c>replace orders-brokers-1</c>.</param>
 /// <param name="Reason">A phrase that follows "because".</param>
-public sealed record Advice(ClusterRequest Request, string Value, string Action, string Reason, AutomationMode Mode)
+public sealed record Advice(
+    OperationType Request,
+    IRequestParameters Parameters,
+    string Action,
+    string Reason,
+    AutomationMode Mode
+)
 {
     /// <summary>The configured delay that has not passed, as a phrase that follows "waiting for", or null.</summary>
     public string? Delay { get; init; }
@@ -34,6 +43,18 @@ public sealed record Advice(ClusterRequest Request, string Value, string Action,
             WaitingFor = Delay ?? Obstacle,
             Since = DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds()),
         };
+
+    /// <summary>
+    /// Returns the write that creates the record of the action. Its name follows from the observed records, so it fails
+    /// if another worker has requested the same action since that observation.
+    /// </summary>
+    /// <returns>Null if an unfinished record has the same target.</returns>
+    public RecordUpdate? Open(AutomaticAction action, KubeObject live, ObservedState observed)
+    {
+        var request = Request.RequestOfState(live, Parameters.ToTarget(), Action) with { Parameters = Parameters };
+        var origin = RequestOrigin.Automatic(Reason) with { Feature = action.Feature, RequestedAt = action.Since };
+        return RecordPlanning.Open(request, request.FindRecordObject(observed), origin);
+    }
 
     /// <summary>Returns the value of <see cref="Delay"/> for a delay in the spec.</summary>
     public static string? DescribeDelay(TimeSpan elapsed, string delay) =>

@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Growth;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
@@ -18,13 +19,14 @@ public static class AutomationReports
     public static AutomaticAction? LastRequested(this AutomationStatus status, AutomationFeature feature) =>
         status.Actions?.FirstOrDefault(action => action.Feature == feature && action.State == ActionState.Requested);
 
-    /// <summary>Records a request, unless a newer one is recorded.</summary>
-    public static AutomationStatus WithRequest(this AutomationStatus status, string value, AutomaticAction action)
+    /// <summary>Adds the action of an automatic record, unless a newer one is recorded.</summary>
+    public static AutomationStatus WithRequest(this AutomationStatus status, KafkaOperation record)
     {
+        var action = record.Action!;
         var last = status.LastRequested(action.Feature);
         if (last == action || last?.Since > action.Since)
             return status;
-        var moves = BalanceRequest.Parse(value) ?? BalanceRequest.Rebalance;
+        var moves = record.Moves ?? BalanceRequest.Rebalance;
         return Replace(status, last, action) with
         {
             DrainedBrokers = [.. moves.Drain.Union(status.DrainedBrokers ?? []).Except(moves.Fill)],
@@ -34,8 +36,8 @@ public static class AutomationReports
     /// <summary>
     /// Records that a request was withdrawn, so that the brokers that it should have filled are due again.
     /// </summary>
-    public static AutomationStatus WithoutRequest(this AutomationStatus status, string value) =>
-        BalanceRequest.Parse(value) is { Fill.IsEmpty: false } moves
+    public static AutomationStatus WithoutRequest(this AutomationStatus status, KafkaOperation record) =>
+        record.Moves is { Fill.IsEmpty: false } moves
             ? status with
             {
                 DrainedBrokers = [.. moves.Fill.Union(status.DrainedBrokers ?? [])],

@@ -32,9 +32,8 @@ internal static class RepairPlanning
     {
         if (repairs.IsEmpty)
             return null;
-        var request = repairs[0].Request.PendingIn(difference.Live, observed)[0];
-        var id = difference.ChangeId
-            ?? Planner.Hash([request.Type.Name, difference.Live!.Uid, request.Value, request.Occurrence]);
-        return FixedChanges.ForRequest(difference, id, request, [.. repairs]);
+        var record = repairs[0].Request.PendingIn(difference.Live, observed)[0];
+        var id = difference.ChangeId ?? Planner.Hash([record.Spec.Type, difference.Live!.Uid, record.Occurrence]);
+        return FixedChanges.ForRequest(difference, id, record, [.. repairs]);
     }
 }

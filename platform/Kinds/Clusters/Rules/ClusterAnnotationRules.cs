@@ -1,9 +1,7 @@
 using System.Globalization;
-using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -60,14 +58,14 @@ internal static class ClusterAnnotationRules
             Severity.Deny,
             "The rebalance annotation is valid and is set only on an existing cluster",
             "The worker removes the annotation when the rebalance completes. "
-                + "If the annotation were in Git, it would be restored and start the rebalance again.",
+                + "If the annotation were in Git, it would be restored, and would run again after a rebuild.",
             CheckRebalance
         ),
         Rule.State<KafkaCluster>(
             "KC-169",
             Severity.Deny,
             "The annotations of a repair are valid and are set only on an existing cluster",
-            "The worker removes them after the repair. If they were in Git, they would repeat it forever.",
+            "The worker removes them after the repair. If they were in Git, they would repeat it after a rebuild.",
             CheckReplacement
         ),
     ];
@@ -97,18 +95,17 @@ internal static class ClusterAnnotationRules
             || cluster.Pools().Any(pool => pod[..dash] == $"{cluster.Metadata.Name}-brokers-{pool.Name}")
         );
 
-    /// <summary>An annotation that a worker is about to remove requests nothing.</summary>
     private static IEnumerable<Finding> CheckRebalance(KafkaCluster cluster, RuleInput input)
     {
         var request = cluster.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rebalance);
-        if (!ClusterRequest.IsRequest(request))
+        if (string.IsNullOrEmpty(request))
             yield break;
         var path = FieldPath.Metadata.Field("annotations").Key(MetadataKeys.Rebalance);
-        if (BalanceRequest.Parse(request) is null)
+        if (ClusterRequest.Rebalance.Parse(request) is null)
             yield return Finding.Invalid(
                 path,
                 Print.Value(request),
-                "must be all, or name brokers, such as drain=3 or fill=4,5"
+                "must be all, or name brokers, such as drain=3 or fill=4,5, with an optional suffix after a colon"
             );
         if (input.Old is null)
             yield return Finding.Forbidden(
@@ -121,12 +118,16 @@ internal static class ClusterAnnotationRules
     private static IEnumerable<Finding> CheckReplacement(KafkaCluster cluster, RuleInput input)
     {
         var value = cluster.Metadata.Annotations.GetValueOrDefault(ClusterRequest.Replace.Annotation);
-        if (!ClusterRequest.IsRequest(value))
+        if (string.IsNullOrEmpty(value))
             yield break;
         var path = FieldPath.Metadata.Field("annotations").Key(ClusterRequest.Replace.Annotation);
         if (input.Old is null || input.IsFromGit)
             yield return Finding.Forbidden(path, "belongs to a one-time operation on an existing cluster; remove it");
-        else if (NumberList.ParseOne(value) is null)
-            yield return Finding.Invalid(path, Print.Value(value), "must be the ID of one broker or controller");
+        else if (ClusterRequest.Replace.Parse(value) is null)
+            yield return Finding.Invalid(
+                path,
+                Print.Value(value),
+                "must be the ID of one broker or controller, with an optional suffix after a colon"
+            );
     }
 }

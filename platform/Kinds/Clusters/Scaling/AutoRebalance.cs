@@ -75,7 +75,7 @@ public static class AutoRebalance
         Advice Rebalance(string measure, string reason, string? waitingFor) =>
             new(
                 ClusterRequest.Rebalance,
-                $"{BalanceRequest.Rebalance}",
+                RebalanceRequest.Of(BalanceRequest.Rebalance),
                 $"rebalance the {measure}",
                 reason,
                 policy.Mode

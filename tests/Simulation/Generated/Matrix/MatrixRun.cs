@@ -71,8 +71,10 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
             where recorded.HadEffect && recorded.Write.Kind == operation.Effect
             select recorded.Time;
 
-    private (ClusterRequest Type, string Value) SecondRequest =>
-        operation.Type == "rebalance" ? (ClusterRequest.Replace, "2") : (ClusterRequest.Rebalance, "all");
+    private (string Type, string Annotation, string Value) SecondRequest =>
+        operation.Type == "rebalance"
+            ? ("replacement", ClusterRequest.Replace.Annotation, "2")
+            : ("rebalance", ClusterRequest.Rebalance.Annotation, "all");
 
     private bool HasConverged =>
         FindCluster() is { IsStatusCurrent: true } live
@@ -194,8 +196,9 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
 
                 break;
             case Disturbance.Revert when operation.Request is var (name, _):
-                _wasWithdrawnInTime =
-                    operation.IsAtomic && EffectCount == 0 && cluster.Live.Annotation(name) != ClusterRequest.Handled;
+                // A replacement completes once it has begun.
+                var hasBegun = operation.Type == "replacement" && Records.Any(record => PhaseOf(record) != "Waiting");
+                _wasWithdrawnInTime = operation.IsAtomic && EffectCount == 0 && !hasBegun;
                 await cluster.Platform.CauseAsync(new Incident.ResourceAnnotated(operation.Resource, name, null));
                 break;
             case Disturbance.Revert or Disturbance.SuspendedRevert:
@@ -215,9 +218,9 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
                     await cluster.Platform.CauseAsync(new Incident.ResourceDeleted(operation.Resource));
                 break;
             default:
-                var (request, value) = SecondRequest;
+                var (_, annotation, value) = SecondRequest;
                 await cluster.Platform.CauseAsync(
-                    new Incident.ResourceAnnotated(OperatedCluster.Key, request.Annotation, value)
+                    new Incident.ResourceAnnotated(OperatedCluster.Key, annotation, value)
                 );
                 break;
         }
@@ -277,12 +280,8 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
                 );
         }
 
-        if (
-            Exists(OperatedCluster.Key)
-            && ClusterRequest.All.FirstOrDefault(request => cluster.Live.Annotation(request.Annotation) is not null)
-                is { } left
-        )
-            yield return new Failure("an annotation remains", left.Annotation);
+        if (Exists(OperatedCluster.Key) && AnnotatedRequest.In(cluster.Live).FirstOrDefault() is { } left)
+            yield return new Failure("an annotation remains", left.Name);
     }
 
     private IEnumerable<Failure> CheckResult()
@@ -324,7 +323,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
         if (
             disturbance is Disturbance.SecondOperation
             && !Records.Any(record =>
-                PhaseOf(record) == "Succeeded" && record.Text("spec", "type") == SecondRequest.Type.Name
+                PhaseOf(record) == "Succeeded" && record.Text("spec", "type") == SecondRequest.Type
             )
         )
             yield return new Failure("the second operation was lost", detail);

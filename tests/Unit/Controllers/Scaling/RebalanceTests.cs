@@ -70,7 +70,7 @@ public sealed class RebalanceTests
             Assert.Single(await GetLeadersAsync(platform, 1, 5));
 
             kafka.StartWriting(1, 5);
-            await AnnotateAsync(platform, Cluster.Manifest.Key, MetadataKeys.Rebalance, "all");
+            await AnnotateAsync(platform, Cluster.Manifest.Key, MetadataKeys.Rebalance, "all:again");
             await platform.WaitAsync(60);
 
             Assert.False(change.IsCompleted);

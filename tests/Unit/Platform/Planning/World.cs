@@ -98,6 +98,8 @@ internal sealed partial class World
                 .WithViews(_topics.ToImmutableDictionary())
                 .WithViews(_users.ToImmutableDictionary())
                 .WithViews(_connectors.ToImmutableDictionary());
+            foreach (var record in _objects.Values.Where(live => live.Key.Type == ResourceType.KafkaOperations))
+                observed = observed.With(record);
             if (_registry is not null)
                 observed = observed.WithView(Registry().Key, _registry);
             if (_placement is not null)

@@ -152,7 +152,7 @@ internal static class RestOracle
             );
             var isRequested =
                 !IsSuspended(live[cluster])
-                && live[cluster].Text("metadata", "annotations", "gitopskafka.io/rebalance")
+                && live[cluster].Text("metadata", "annotations", "gitopskafka.io/rebalance")?.Split(':')[0]
                     == $"drain={podName[(podName.LastIndexOf('-') + 1)..]}";
             var isUnderReplicated = topics.Exists(topic =>
                 topic.Items("isr").Exists(isr => isr.GetArrayLength() < topic.Number("replicationFactor"))

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -75,7 +76,8 @@ public sealed class RebalancePlanningTests
         var world = new World()
             .Has(upgraded, json => json["status"]!["metadataVersion"] = "4.2-IV1")
             .HasNodesOf(upgraded)
-            .Annotate(upgraded.Manifest.Key.Type, "orders", MetadataKeys.Rebalance, "all");
+            .Annotate(upgraded.Manifest.Key.Type, "orders", MetadataKeys.Rebalance, "all")
+            .HasRequestRecords();
 
         Assert.Collection(
             world.PlanOf(upgraded).Effects,
@@ -85,10 +87,10 @@ public sealed class RebalancePlanningTests
     }
 
     [Fact]
-    public void Same_request_at_a_later_time_gets_a_new_change_id()
+    public void Same_moves_with_another_suffix_get_a_new_change_id()
     {
         var change = WithRequest("all").PlanOf(World.Cluster());
-        var later = WithRequest("all", "2026-03-02T15:00:00Z");
+        var later = WithRequest("all:again");
 
         Assert.Equal(change.Id, WithRequest("all").PlanOf(World.Cluster()).Id);
         Assert.NotEqual(change.Id, later.PlanOf(World.Cluster()).Id);
@@ -107,6 +109,10 @@ public sealed class RebalancePlanningTests
     }
 
     [Fact]
+    public void Annotation_without_a_record_plans_nothing() =>
+        Assert.True(WithRequest("all").RemoveWhere(key => key.Type == ResourceType.KafkaOperations).Plan().IsEmpty);
+
+    [Fact]
     public void Impossible_drain_is_blocked_and_names_the_topic() =>
         Assert.Contains(
             "orders.v1: replication factor 3 exceeds the 2 brokers that remain",
@@ -114,7 +120,7 @@ public sealed class RebalancePlanningTests
             StringComparison.Ordinal
         );
 
-    /// <summary>Creates a world whose cluster matches Git and has a rebalance annotation.</summary>
+    /// <summary>Creates a world whose cluster matches Git and has a rebalance annotation with its record.</summary>
     private static World WithRequest(string request, string time = "2026-03-01T15:00:00Z") =>
         new World()
             .HasInGit(World.Cluster())
@@ -127,5 +133,6 @@ public sealed class RebalancePlanningTests
                     """
                 );
             })
-            .HasNodesOf(World.Cluster());
+            .HasNodesOf(World.Cluster())
+            .HasRequestRecords();
 }

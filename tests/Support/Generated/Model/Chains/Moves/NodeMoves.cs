@@ -30,7 +30,7 @@ internal static class NodeMoves
         string[] pods = [.. RolesOf(cluster).Take(dice.OneOf(1, 2, 2)).Select(role => $"{key.Name}-{role}-{ordinal}")];
         var brokers = cluster.Json.Number("spec", "brokers", "replicas") + 1;
         var scaled = chain.Draft.With(cluster.EditSpec(spec => spec["brokers"]!["replicas"] = brokers));
-        var drain = new Incident.ResourceAnnotated(key, RebalanceAnnotation, $"drain={ordinal}");
+        var drain = new Incident.ResourceAnnotated(key, RebalanceAnnotation, $"drain={ordinal}:{chain.Steps.Count}");
         var drainAfter = dice.Between(1, 2);
         return chain
             .Cause(
