@@ -1,4 +1,5 @@
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Gating;
@@ -21,6 +22,7 @@ internal sealed class MigrationStep(
     IKafkaAdminProvider kafka,
     ClusterReader reader,
     MigrationWriter writer,
+    ClusterOperations operations,
     WriteGate gate,
     TimeProvider time
 ) : IClusterStep
@@ -86,9 +88,14 @@ internal sealed class MigrationStep(
 
         if (record.Phase == Preparing)
             record = record with { ClusterId = zooKeeper.ClusterId, Controllers = cluster.Spec.Controllers!.Replicas };
-        // Git may have reverted the migration since this change was requested.
         if (record.Phase == DualWrite)
+        {
+            if (await operations.StartFinalizationAsync(run, MigrationPlanning.Target, cancellationToken) is { } wait)
+                return wait;
+            // Git may have reverted the migration since this change was requested.
             await gate.RequireAsync(EffectClass.Irreversible, cancellationToken);
+        }
+
         return await writer.EnterAsync(run, record, NextOf(record.Phase), cancellationToken);
     }
 

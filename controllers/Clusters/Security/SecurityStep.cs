@@ -1,5 +1,6 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -23,6 +24,7 @@ internal sealed class SecurityStep(
     OpenAclWriter openAcls,
     CertificateCleanupStep certificates,
     IDeclaredUsers users,
+    ClusterOperations operations,
     WriteGate gate,
     TimeProvider time
 ) : IClusterStep
@@ -42,6 +44,11 @@ internal sealed class SecurityStep(
         {
             if (await FindWaitReasonAsync(run, conversion, cancellationToken) is { } reason)
                 return new ClusterStepResult.Wait(reason);
+            if (
+                conversion.AwaitsEnforcement
+                && await operations.StartFinalizationAsync(run, SecurityPlanning.Target, cancellationToken) is { } wait
+            )
+                return wait;
             await PrepareAsync(run, conversion, cancellationToken);
         }
         catch (ServerApiException failure)

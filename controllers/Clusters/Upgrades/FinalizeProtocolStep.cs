@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Gating;
@@ -8,6 +9,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Controllers.Clusters.Upgrades;
 
@@ -19,6 +21,7 @@ namespace GitOpsKafka.Controllers.Clusters.Upgrades;
 internal sealed class FinalizeProtocolStep(
     ClusterReader observer,
     MetadataFactsCache metadataCache,
+    ClusterOperations operations,
     WriteGate gate,
     TimeProvider time
 ) : IClusterStep
@@ -36,6 +39,9 @@ internal sealed class FinalizeProtocolStep(
                 return ClusterStepResult.Wait.ForSoak(soakWait, "spec.upgrade.soak");
             if (await FindWaitReasonAsync(run, cancellationToken) is { } reason)
                 return new ClusterStepResult.Wait(reason) { Progress = reason };
+            var target = KafkaVersions.Find(run.Cluster.Spec.Version)!.Text;
+            if (await operations.StartFinalizationAsync(run, target, cancellationToken) is { } wait)
+                return wait;
             // No client sends this write, so none calls the gate.
             await gate.RequireAsync(EffectClass.Irreversible, cancellationToken);
             metadataCache.Set(run.Live!.Uid, effect.To);

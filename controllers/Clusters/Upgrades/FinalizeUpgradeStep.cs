@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
@@ -19,6 +20,7 @@ namespace GitOpsKafka.Controllers.Clusters.Upgrades;
 internal sealed class FinalizeUpgradeStep(
     IKafkaAdminProvider kafka,
     MetadataFactsCache metadataCache,
+    ClusterOperations operations,
     TimeProvider time
 ) : IClusterStep
 {
@@ -77,6 +79,8 @@ internal sealed class FinalizeUpgradeStep(
             { } reason
         )
             return new ClusterStepResult.Wait(reason) { Progress = reason };
+        if (await operations.StartFinalizationAsync(run, version.Text, cancellationToken) is { } wait)
+            return wait;
         await UpgradeAsync(run, levels, cancellationToken);
         run.IsFinalizing = true;
         run.CompletedSteps.Add($"{effect.Describe()}; {Describe(levels)}");
