@@ -193,20 +193,15 @@ internal sealed class CredentialReconciler(
     )
     {
         var authentication = user.Spec.Authentication!;
-        if (!await predecessors.MayShareAsync(user, secret, cancellationToken))
-            EnsureOwned(user, secret);
-        var previousSecret = await FindCurrentSecretAsync(user, secret, cancellationToken)
-            ?? await predecessors.FindSecretAsync(user, cancellationToken);
+        var previousSecret = await FindStoredSecretAsync(user, secret, cancellationToken);
         var stored = UserCredential.Read(previousSecret, authentication.Type);
         var handled = previousSecret?.Annotation(MetadataKeys.Rotate);
-        // After a restore without the status, or after a rename, only the Secret has that value.
-        if (run.IsFirst)
-            await histories.RetireRotationAsync(run.Resource.Live!, handled, cancellationToken);
         var request = run.Rotation;
         var isRequested = request is not null && request != handled;
         // A lost or inherited certificate has the same name, so the next change must rotate to another one.
         var isDeferred =
             isRequested
+            && run.IsRotationRequested
             && CertificateNames.MayBeRenamed(user, access)
             && RotationNames.FitsCertificateSuffix(user)
             && (stored is not null || (previousSecret is null && user.Status?.UserName is not null));
@@ -223,7 +218,22 @@ internal sealed class CredentialReconciler(
             return wait;
         var state = stored is null ? null : new RotationState(user.UserName, stored, Request: null);
         var password = UserCredential.Read(previousSecret, ListenerAuthenticationType.ScramSha512);
-        return new(new Choice(credential, state, password, isDeferred ? handled : request));
+        return new(new Choice(credential, state, password, isDeferred ? handled : request ?? handled));
+    }
+
+    /// <summary>Returns the Secret with the credential that a user keeps or inherits, or null if there is none.</summary>
+    /// <param name="secret">The Secret with the desired name; null if it does not exist.</param>
+    /// <inheritdoc cref="EnsureOwned" path="/exception"/>
+    public async Task<KubeObject?> FindStoredSecretAsync(
+        KafkaUser user,
+        KubeObject? secret,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!await predecessors.MayShareAsync(user, secret, cancellationToken))
+            EnsureOwned(user, secret);
+        return await FindCurrentSecretAsync(user, secret, cancellationToken)
+            ?? await predecessors.FindSecretAsync(user, cancellationToken);
     }
 
     /// <summary>

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
@@ -19,6 +20,7 @@ namespace GitOpsKafka.Controllers.Users;
 internal sealed class PasswordVerifier(
     IKafkaAdminProvider kafka,
     UserHistories histories,
+    OperationRecorder records,
     TimeProvider time,
     ILogger<PasswordVerifier> logger
 )
@@ -83,7 +85,7 @@ internal sealed class PasswordVerifier(
         if (
             stored.Credential is not UserCredential.WithPassword credential
             || ExternalReasons.IsOnlyObserved(live)
-            || (stored.Previous is null && await IsRotationRequestedAsync(live, cancellationToken))
+            || (stored.Previous is null && RotationOperation.FindPending(user, live, records.Cached) is not null)
         )
         {
             _entries.TryRemove(live.Key, out _);
@@ -268,7 +270,7 @@ internal sealed class PasswordVerifier(
         return views.IsEmpty || views.Values.Any(view => view.HasPassword) ? login : (LoginResult.NoPassword, "");
     }
 
-    private static bool IsRevoked(KafkaUser user, UserHistory history, Password password) =>
+    public static bool IsRevoked(KafkaUser user, UserHistory history, Password password) =>
         (user.Spec.Authentication!.Password is null && history.MayOmit(password)) || history.HasPassword(password);
 
     private static PasswordCheck Unverified(KafkaUser user, string failure)
@@ -280,10 +282,6 @@ internal sealed class PasswordVerifier(
         );
         return new PasswordCheck(MaySet: false, Wait: wait);
     }
-
-    private async Task<bool> IsRotationRequestedAsync(KubeObject live, CancellationToken cancellationToken) =>
-        await histories.FindRotationValueAsync(live, cancellationToken) is { } request
-        && request != live.Status.Rotation;
 
     private static string HashOf(Password password) => TextHash.Of(password.Reveal());
 

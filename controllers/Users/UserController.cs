@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Users.Rotations;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -32,7 +31,6 @@ internal sealed class UserController(
     ClientAccessReader accessReader,
     CredentialReconciler credentials,
     PredecessorSecrets predecessors,
-    UserHistories histories,
     GracefulRotator rotator,
     CertificateNames certificateNames,
     UserOwnership ownership,
@@ -43,7 +41,7 @@ internal sealed class UserController(
     UserWriter users,
     AclRevoker revoker,
     PolicyGuard guard,
-    ResourceRecords records,
+    RotationRecords rotations,
     UserReader reader
 ) : ServerObjectController<KafkaUser>(resources, cache, status)
 {
@@ -156,7 +154,10 @@ internal sealed class UserController(
         }
 
         var live = run.Resource.Live!;
-        run.Rotation = await histories.FindRotationValueAsync(live, cancellationToken);
+        // Everything but the rotation continues while that waits for its record.
+        var unstarted = await rotations.BeginAsync(run, access, cancellationToken);
+        if (unstarted is StepResult.Replan)
+            return unstarted;
         run.IsFirst |= live.Status.UserName is null;
         var rotatesGracefully = policy.HasManagedSecurity && await BeginAsync(run, observed, access, cancellationToken);
         var authorizer = WaitForAuthorizer(user, change);
@@ -166,9 +167,6 @@ internal sealed class UserController(
         var isGenerated = user.Spec.Authentication is { Password: null };
         if (isGenerated && !policy.HasManagedSecurity && propagation.AllowForLag(run, inKafka) is { } lag)
             return lag;
-        var isRotating = RotationOperation.IsDue(live, run.Rotation) && change.Effects.Any(IsProvisioned);
-        if (isRotating)
-            await records.TryStartAsync(RotationOperation.Instance, live, cancellationToken);
         var (credential, missingInput) = rotatesGracefully
             ? await rotator.ReconcileAsync(run, access, inKafka, cancellationToken)
             : await ProvisionAsync(run, change, observed, access, inKafka, cancellationToken);
@@ -181,6 +179,8 @@ internal sealed class UserController(
         {
             if (effect is UserEffect.AlterAcls && authorizer is not null)
                 return authorizer;
+            if (IsProvisioned(effect) && unstarted is not null && credential is not { WasSetInKafka: true })
+                continue;
             if (IsProvisioned(effect) || await users.WriteAsync(user.ClusterKey, effect, cancellationToken))
                 run.RecordOnce(effect);
         }
@@ -204,12 +204,14 @@ internal sealed class UserController(
                 run.RecordOnce(former);
         }
 
-        if (credential?.Rotation != live.Status.Rotation)
-            await histories.RetireRotationAsync(live, live.Status.Rotation, cancellationToken);
+        if (run.Operation is null && credential is { Rotation: { } handled, Names: null or { Previous: null } })
+            await rotations.RememberAsync(live, handled, run.IsFirst, cancellationToken);
         var problem = ScramCredentials.FindNameProblem(user) is { } invalidName
             ? $"the name of user {user.UserName} {invalidName}"
             : run.PasswordProblem;
         var health = problem is null ? null : new Health.Retrying(ScramCredentials.CredentialInvalid, problem);
+        if (unstarted is StepResult.Requeue delay)
+            health ??= new Health.Retrying(delay.Reason, delay.Message);
         await Status.WriteAsync(
             run.Resource,
             current =>
@@ -222,16 +224,7 @@ internal sealed class UserController(
         );
         if (credential is not null)
             reconciled.Record(live, access, credential);
-        if (isRotating)
-            await records.ConcludeAsync(RotationOperation.Instance, run.Resource.Live!, cancellationToken);
-        // A new provided password starts a rotation without a request.
-        else if (credential?.Names?.Previous is not null)
-            await records.UpdateAsync(
-                RotationOperation.Instance,
-                run.Resource.Live!,
-                records.Cached,
-                cancellationToken
-            );
+        await rotations.CompleteAsync(run, credential, cancellationToken);
         // The retries read the password again, so that correcting its Secret is enough.
         return health is null ? run.Complete(observed) : new StepResult.Requeue(health.Reason, health.Message);
     }
@@ -265,7 +258,7 @@ internal sealed class UserController(
         await certificateNames.RecordFormerAsync(live, access, cancellationToken);
         await ownership.BeginAsync(run, view, cancellationToken);
         return RotationNames.AreUsedBy(user, CredentialsStatus.Read(live))
-            || await certificateNames.NeedsSuffixAsync(live, run.Rotation, view, access, cancellationToken);
+            || await certificateNames.NeedsSuffixAsync(run, view, access, cancellationToken);
     }
 
     /// <summary>

@@ -32,30 +32,16 @@ internal sealed class UserHistories(
     public async Task<UserHistory> ReadAsync(KafkaUser user, CancellationToken cancellationToken) =>
         HistoryOf(await FindRecordAsync(user, user.UserName, cancellationToken));
 
-    /// <summary>Returns the value of <see cref="MetadataKeys.Rotate"/>, unless it is an earlier one.</summary>
-    public async Task<string?> FindRotationValueAsync(KubeObject live, CancellationToken cancellationToken)
+    /// <summary>Returns the ID under which the records of a user are stored.</summary>
+    public async Task<string> ReadClusterIdAsync(KafkaUser user, CancellationToken cancellationToken)
     {
-        var value = live.Annotation(MetadataKeys.Rotate);
-        if (value is null || value == live.Status.Rotation)
-            return value;
-        var history = await ReadAsync(ResourceJson.Read<KafkaUser>(live.Json), cancellationToken);
-        // The first credential of a recreated user satisfies the value that it has kept, so the status reports it again.
-        var isKept = live.Status.UserName is null && history.IsLastRotation(value);
-        return history.HasRotation(value) && !isKept ? null : value;
+        var cluster = await _clusters.ReadAsync(
+            user.ClusterKey,
+            () => kafka.For(user.ClusterKey).DescribeClusterAsync(cancellationToken),
+            cancellationToken
+        );
+        return cluster.ClusterId;
     }
-
-    /// <summary>
-    /// Lists a handled value of <see cref="MetadataKeys.Rotate"/>. Call it before the status or the Secret loses that
-    /// value. It skips a value that the annotation still has, which must rotate again if a restored Secret lacks it.
-    /// </summary>
-    public Task RetireRotationAsync(KubeObject live, string? handled, CancellationToken cancellationToken) =>
-        handled is not null && handled != live.Annotation(MetadataKeys.Rotate)
-            ? UpdateAsync(
-                ResourceJson.Read<KafkaUser>(live.Json),
-                history => history.WithRotation(handled),
-                cancellationToken
-            )
-            : Task.CompletedTask;
 
     /// <summary>Returns the history for a provided password that is about to be written.</summary>
     /// <exception cref="KubernetesApiException">The password is revoked.</exception>
@@ -166,7 +152,7 @@ internal sealed class UserHistories(
             { Live: null } => new UserHistory(),
             _ => throw new KubernetesApiException(
                 HttpStatusCode.ServiceUnavailable,
-                OperationTracker.RecordUnavailable,
+                OperationRunner.RecordUnavailable,
                 $"{record.Key} has no history; wait until a worker has migrated it, or restore it"
             ),
         };
@@ -203,7 +189,7 @@ internal sealed class UserHistories(
         return (live is null ? empty : KafkaOperation.Read(live))
             ?? throw new KubernetesApiException(
                 HttpStatusCode.Forbidden,
-                OperationTracker.RecordUnavailable,
+                OperationRunner.RecordUnavailable,
                 $"{empty.Key} is not a valid record; restore or delete it"
             );
     }
@@ -212,19 +198,13 @@ internal sealed class UserHistories(
         KafkaUser user,
         string principal,
         CancellationToken cancellationToken
-    )
-    {
-        var cluster = await _clusters.ReadAsync(
-            user.ClusterKey,
-            () => kafka.For(user.ClusterKey).DescribeClusterAsync(cancellationToken),
-            cancellationToken
-        );
-        return new KafkaOperation
+    ) =>
+        new()
         {
             Spec = new KafkaOperationSpec
             {
                 Type = UserOperations.History.Name,
-                Server = cluster.ClusterId,
+                Server = await ReadClusterIdAsync(user, cancellationToken),
                 Target = principal,
                 Request = UserOperations.HistoryRequest,
                 Description = $"list the revoked credentials of user {principal}",
@@ -235,5 +215,4 @@ internal sealed class UserHistories(
             },
             Status = new KafkaOperationStatus { Phase = OperationPhase.Succeeded, Since = store.Now },
         };
-    }
 }

@@ -23,6 +23,7 @@ internal static class UserModule
             .AddSingleton<ReconciledSecrets>()
             .AddSingleton<GracefulRotator>()
             .AddSingleton<RotationAccessWriter>()
+            .AddSingleton<RotationRecords>()
             .AddSingleton<BrokerPropagation>()
             .AddSingleton<CertificateNames>()
             .AddSingleton<UserHistories>()
@@ -35,6 +36,7 @@ internal static class UserModule
             .AddSingleton<UserRemover>()
             .AddSingleton<IRestartGate, PasswordRepairGate>()
             .AddSingleton<IDeclaredUsers, DeclaredUsers>()
+            .AddLoop<RotationRecordLoop>()
             .AddLoop<UserRemovalLoop>()
             .AddLoop<UserSecretLoop>();
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Users.Rotations;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
@@ -11,25 +12,15 @@ using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Controllers.Users;
 
-/// <summary>Reads what the plan of one user needs from Kafka and from its history. Thread-safe.</summary>
-internal sealed class UserReader(IKafkaAdminProvider kafka, PolicyReader policies, UserHistories histories)
+/// <summary>Reads what the plan of one user needs from Kafka and from its records. Thread-safe.</summary>
+internal sealed class UserReader(IKafkaAdminProvider kafka, PolicyReader policies, RotationRecords rotations)
 {
     public async Task<ObservedState> ObserveAsync(ChangeRun run, KafkaUser user, CancellationToken cancellationToken)
     {
         var observed = ServerPolicy.ForKindOf(user.ClusterKey).HasLimitedAccess
             ? await ObservePermittedPartsAsync(run, user, cancellationToken)
             : await ObserveAllNamesAsync(run, user, cancellationToken);
-        if (RotationValues.FindUnreported(user, run.Resource.Live) is null)
-            return observed;
-        try
-        {
-            return observed.WithView(user.Key, await histories.ReadAsync(user, cancellationToken));
-        }
-        catch (KubernetesApiException rejection) when (rejection.IsRejection)
-        {
-            // The change must still revoke ACLs. Its next read of the history fails before it writes a credential.
-            return observed;
-        }
+        return await rotations.AddToAsync(observed, user, run.Resource.Live, cancellationToken);
     }
 
     /// <summary>Returns the passwords that Kafka has under the names of an observed user.</summary>

@@ -160,9 +160,6 @@ internal sealed class UserRemover(
     {
         if (user.Spec.Principal is not null || await _observer.IsBeingDeletedAsync(user.ClusterKey, cancellationToken))
             return;
-        // The status and the Secret are the only records of this value, and both are about to be deleted.
-        if (live.Status.Rotation is { } rotation)
-            await histories.UpdateAsync(user, history => history.WithLastRotation(rotation), cancellationToken);
         var key = live.Status.Secret is { } name ? UserSecrets.KeyOf(user, name) : UserSecrets.KeyOf(user);
         var secret = await _kubernetes.GetAsync(key, cancellationToken);
         secret = secret is not null && UserSecrets.IsOwnedBy(user, secret) ? secret : null;

@@ -1,6 +1,6 @@
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Controllers.Users;
@@ -17,10 +17,14 @@ internal sealed class UserRun(RunContext context, DesiredResource desired) : Cha
     /// <summary>Why the provided password keeps the user from being ready; null if it does not.</summary>
     public string? PasswordProblem { get; set; }
 
-    /// <summary>The value of the rotation annotation in this step; null if it has none or an earlier one.</summary>
+    /// <summary>The rotation that the credential must satisfy after this step; null to keep the one in the Secret.</summary>
     public string? Rotation { get; set; }
 
-    public bool IsRotationRequested => Rotation is not null && Rotation != Resource.Live?.Status.Rotation;
+    /// <summary>Whether <see cref="Rotation"/> replaces a credential, and no change has confirmed that yet.</summary>
+    public bool IsRotationRequested { get; set; }
+
+    /// <summary>The running record of <see cref="Rotation"/>; null if the value has a result or needs none.</summary>
+    public TrackedOperation? Operation { get; set; }
 
     public bool HasChosen(Password password) => NewPassword?.Reveal() == password.Reveal();
 

@@ -37,7 +37,7 @@ internal sealed class UserSecretLoop(
     PrivilegedNameGuard names,
     ReconciledSecrets reconciled,
     PasswordVerifier verifier,
-    UserHistories histories,
+    RotationRecords rotations,
     StatusWriter status,
     IOptions<CertificateOptions> options,
     TimeProvider time,
@@ -160,11 +160,10 @@ internal sealed class UserSecretLoop(
         CancellationToken cancellationToken
     )
     {
+        await rotations.ReviewAsync(live, access, cancellationToken);
         var credential = CredentialsStatus.Read(live) is null
             ? await credentials.RefreshAsync(live, access, cancellationToken)
             : await rotator.RefreshAsync(live, access, unknown, cancellationToken);
-        if (credential?.Rotation != live.Status.Rotation)
-            await histories.RetireRotationAsync(live, live.Status.Rotation, cancellationToken);
         var refreshed = UserStatus.Ready(live, live.Status.UserName!, credential, status.Now);
         // The manifest of an observed user was not applied, so the user may not be up to date.
         if (ExternalReasons.IsOnlyObserved(live))

@@ -22,22 +22,21 @@ internal sealed class CertificateNames(
 )
 {
     /// <summary>Returns whether a user without graceful rotation needs a name with a suffix.</summary>
-    /// <param name="rotation">The value of <see cref="UserRun.Rotation"/>.</param>
     /// <param name="inKafka">What Kafka has under the user's own name.</param>
     public async Task<bool> NeedsSuffixAsync(
-        KubeObject live,
-        string? rotation,
+        UserRun run,
         UserView inKafka,
         ClientAccess access,
         CancellationToken cancellationToken
     )
     {
+        var live = run.Resource.Live!;
         var user = ResourceJson.Read<KafkaUser>(live.Json);
         var hasAccess = live.Status.UserName is not null && NewerCertificates.AllowAccess(inKafka.Acls);
         if (!MayBeRenamed(user, access))
             return false;
-        var request = RotationNames.FitsCertificateSuffix(user) ? rotation : null;
-        if (live.Status.HasCertificate && request is not null && request != live.Status.Rotation)
+        var request = RotationNames.FitsCertificateSuffix(user) ? run.Rotation : null;
+        if (live.Status.HasCertificate && request is not null && run.IsRotationRequested)
             return true;
         if (live.Status.HasCertificate && hasAccess)
             return false;
@@ -140,27 +139,26 @@ internal sealed class CertificateNames(
     /// Replaces a revoked name in the state, and ends the grace period of a revoked certificate. A rotation without a
     /// grace period revokes the current name, because its certificate may have leaked.
     /// </summary>
-    /// <param name="rotation">The value of <see cref="UserRun.Rotation"/>.</param>
     /// <param name="stored">The state with the name that Kafka suggests; null if the Secret has no certificate.</param>
     /// <param name="inSecret">The name that the Secret has, or null.</param>
     /// <returns>The state, and the name for a new certificate if the current name is revoked.</returns>
     /// <exception cref="KubernetesApiException">The name is revoked, and too long for a suffix.</exception>
     public async Task<(RotationState? Stored, string? Replacement)> AvoidRevokedAsync(
-        KubeObject live,
-        string? rotation,
+        UserRun run,
         RotationState? stored,
         string? inSecret,
         ClientAccess access,
         CancellationToken cancellationToken
     )
     {
+        var live = run.Resource.Live!;
         var user = ResourceJson.Read<KafkaUser>(live.Json);
         if (!MayBeRenamed(user, access))
             return (stored, null);
         var scope = ScopeOf(access, live.Status.HasCertificate || user.Status?.Credentials is not null);
         var revoked = await ReadRevokedAsync(user, user.UserName, scope, cancellationToken);
         var current = RotationStep.CurrentNameOf(user, stored);
-        var isRotated = IsRotatedImmediately(live, user, rotation, stored);
+        var isRotated = IsRotatedImmediately(run, user, stored);
         if (!revoked.Contains(current) && !isRotated)
         {
             var isPreviousRevoked = stored?.Previous is { } previous && revoked.Contains(previous.UserName);
@@ -187,13 +185,13 @@ internal sealed class CertificateNames(
         return (null, names.First(name => name != inSecret && name != current && !revoked.Contains(name)));
     }
 
-    private static bool IsRotatedImmediately(KubeObject live, KafkaUser user, string? rotation, RotationState? stored)
+    private static bool IsRotatedImmediately(UserRun run, KafkaUser user, RotationState? stored)
     {
         if (user.Spec.Authentication?.Rotation is not null || !RotationNames.FitsCertificateSuffix(user))
             return false;
         return stored is null
-            ? live.Status.HasCertificate && RotationOperation.IsDue(live, rotation)
-            : rotation is not null && rotation != stored.Request;
+            ? run.Resource.Live!.Status.HasCertificate && run.IsRotationRequested
+            : run.Rotation is not null && run.Rotation != stored.Request;
     }
 
     /// <summary>A user that works in this cluster must not lose its name to the history of an earlier one.</summary>

@@ -126,12 +126,8 @@ internal sealed class GracefulRotator(
         CancellationToken cancellationToken
     )
     {
-        var live = run.Resource.Live!;
-        var user = ResourceJson.Read<KafkaUser>(live.Json);
+        var user = ResourceJson.Read<KafkaUser>(run.Resource.Live!.Json);
         var admin = kafka.For(user.ClusterKey);
-        // After a restore without the status, only the Secret has the handled value.
-        if (run.IsFirst)
-            await histories.RetireRotationAsync(live, inSecret?.Request, cancellationToken);
         var request = run.Rotation;
         var isRequested = request is not null && request != inSecret?.Request;
         var unknown = await new UnknownCertificates().FindAsync(admin, user, inSecret, cancellationToken);
@@ -150,8 +146,7 @@ internal sealed class GracefulRotator(
         if (newer is not null)
             stored = stored! with { UserName = newer, Previous = null };
         var (valid, replacement) = await certificateNames.AvoidRevokedAsync(
-            live,
-            request,
+            run,
             stored,
             inSecret?.UserName,
             access,
@@ -199,7 +194,8 @@ internal sealed class GracefulRotator(
         {
             // Only a new name satisfies a pending request.
             var isNewName = name != user.Status?.Credentials?.ActiveUserName;
-            stored = new RotationState(name, desired, isNewName ? run.Rotation : user.Status!.Rotation);
+            var request = isNewName ? run.Rotation : null;
+            stored = new RotationState(name, desired, request ?? user.Status?.Rotation);
         }
         else if (stored is null)
         {

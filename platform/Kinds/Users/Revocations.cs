@@ -29,7 +29,7 @@ internal static class Revocations
         var replacesNow =
             desired is { Spec.Authentication.Rotation: null }
             && user.Status?.Secret is not null
-            && RotationValues.FindPending(desired, live, observed) is not null;
+            && RotationOperation.FindPending(desired, live, observed) is not null;
         var cluster = server as KafkaCluster;
         return change with { Effects = [.. change.Effects.SelectMany(DescribeEffect)] };
 

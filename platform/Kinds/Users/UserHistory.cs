@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
 
@@ -53,15 +52,6 @@ public sealed record UserHistory
     /// <summary>The UID of the last KafkaUser that found the principal in Kafka before its first write.</summary>
     public string? AdoptedBy { get; init; }
 
-    /// <summary>
-    /// The handled values of <see cref="MetadataKeys.Rotate"/> that the annotation no longer had afterward, or whose
-    /// resource was deleted. They are hashed, because long values could otherwise fill the record.
-    /// </summary>
-    public IReadOnlyList<string> Rotations { get; init; } = [];
-
-    /// <summary>The entry of <see cref="Rotations"/> that a deleted user had last, until another one is listed.</summary>
-    public string? LastRotation { get; init; }
-
     public bool HasPassword(Password password) =>
         Passwords.Count > 0 && Passwords.Contains(FingerprintOf(password, Salt), StringComparer.Ordinal);
 
@@ -70,18 +60,6 @@ public sealed record UserHistory
         IsIncomplete && !Generated.Contains(FingerprintOf(password, Salt, FastIterations), StringComparer.Ordinal);
 
     public bool HasCertificate(string name) => Certificates.Contains(name, StringComparer.Ordinal);
-
-    public bool HasRotation(string value) => Rotations.Contains(TextHash.Of(value), StringComparer.Ordinal);
-
-    public bool IsLastRotation(string value) => LastRotation == TextHash.Of(value);
-
-    public UserHistory WithRotation(string value)
-    {
-        var listed = HasRotation(value) ? this : this with { Rotations = [.. Rotations, TextHash.Of(value)] };
-        return listed with { LastRotation = null };
-    }
-
-    public UserHistory WithLastRotation(string value) => WithRotation(value) with { LastRotation = TextHash.Of(value) };
 
     public UserHistory WithPassword(Password password)
     {

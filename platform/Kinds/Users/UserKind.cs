@@ -87,7 +87,7 @@ public sealed class UserKind : ServerObjectKind<KafkaUser>, ILocallyPlannedKind,
         if (UserPlanning.FindListing(user, observed) is not { Users: var users } listing)
             return null;
         var live = observed.Find(ResourceKinds.ObjectOf(user.Key));
-        var rotation = RotationValues.FindPending(user, live, observed);
+        var rotation = RotationOperation.FindPending(user, live, observed);
         // The check for a lockout reads the other users too.
         if (ServerPolicy.Of(user.ClusterKey, observed) is { HasLimitedAccess: true } policy)
             return (policy, listing, rotation);

@@ -39,7 +39,7 @@ internal static class UserPlanning
         var view = listing.ViewOf(user.UserName);
         var rotation = user.Spec.Authentication is null
             ? null
-            : RotationValues.FindPending(user, difference.Live, observed);
+            : RotationOperation.FindPending(user, difference.Live, observed);
         var comparison = (
             policy.HasManagedSecurity ? RotationPlan.Compare(difference, user, listing.Users, rotation) : null
         ) ?? Compare(difference, user, view, policy, rotation);

@@ -131,7 +131,7 @@ internal static class UserRisks
         if (
             request is not null
             && request != previous.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate)
-            && !RotationValues.IsEarlier(request, user, observed)
+            && !RotationOperation.HasResult(request, user, observed)
         )
             return $"a rotation of the {credential} without a grace period";
         return authentication.Password is not null && authentication.Password != old.Password

@@ -34,18 +34,16 @@ public static class UserStatus
         if (credential?.PasswordProblem is { } problem)
             message += $", but its password {problem}, so only clients that send exactly those bytes can log in";
         var status = Of(live, health ?? new Health.Ready("UserReady", message), now);
+        // The names of a deleted Secret still have access in Kafka, and its rotation has still happened.
+        var isLost = credential is null && live.At("spec", "authentication") is not null;
         return status with
         {
             UserName = userName,
             Secret = credential?.Secret,
             CertificateExpiry = credential?.Expiry,
-            Rotation = credential?.Rotation,
+            Rotation = isLost ? live.Status.Rotation : credential?.Rotation,
             Endpoints = credential?.Endpoints,
-            // The names of a deleted Secret still have access in Kafka.
-            Credentials =
-                credential is null && live.At("spec", "authentication") is not null
-                    ? CredentialsStatus.Read(live)
-                    : credential?.Names,
+            Credentials = isLost ? CredentialsStatus.Read(live) : credential?.Names,
         };
     }
 }

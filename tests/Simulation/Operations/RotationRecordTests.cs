@@ -30,9 +30,9 @@ public sealed class RotationRecordTests
             await platform.ExpectAsync("Succeeded", "Succeeded");
 
             Assert.Equal(
-                [("checkout:first", "kubectl", null), ("checkout:second", "commit", platform.Head)],
+                [("first", "kubectl", null), ("second", "commit", platform.Head)],
                 platform.Records.Select(record =>
-                    (record.Text("spec", "target"), record.Text("spec", "cause"), record.Text("spec", "commit"))
+                    (record.Text("spec", "request"), record.Text("spec", "cause"), record.Text("spec", "commit"))
                 )
             );
         });
@@ -91,6 +91,24 @@ public sealed class RotationRecordTests
 
             string? Rotation() => store.Find(ResourceKinds.ObjectOf(User))!.Object.Text("status", "rotation");
         });
+
+    [Fact]
+    public void Rotation_completes_although_its_annotation_is_removed_after_a_crash()
+    {
+        const string Graceful = """{"spec": {"authentication": {"rotation": {"gracePeriod": "1m"}}}}""";
+        RecordedPlatform.Run("credential-rotation", WrittenWorkloads.Patch(Secured, User, Graceful), async platform =>
+        {
+            await RotateAsync(platform, User, MetadataKeys.Rotate, "first");
+            await platform.ExpectAsync("Running");
+
+            platform.Platform.Kill("worker");
+            await platform.Platform.CauseAsync(new Incident.ResourceAnnotated(User, MetadataKeys.Rotate, null));
+
+            await platform.ExpectAsync("Succeeded");
+            var live = platform.Platform.Environment.Kubernetes.Store.Find(ResourceKinds.ObjectOf(User))!.Object;
+            Assert.Equal("first", live.Text("status", "rotation"));
+        });
+    }
 
     [Fact]
     public void Graceful_rotation_runs_until_the_revocation_and_the_next_one_waits()

@@ -57,7 +57,7 @@ public sealed class InheritedCredentialTests
 
             Assert.True(platform.Find(Export)!.IsConditionTrue("Ready"));
             Assert.True(platform.Kafka.Accepts("export", password));
-            Assert.Null(platform.Find(Export)!.At("status", "rotation"));
+            Assert.Equal("second", platform.Find(Export)!.At("status", "rotation")?.GetString());
             Assert.Empty(await platform.Platform.FindProblemsAsync());
         });
 

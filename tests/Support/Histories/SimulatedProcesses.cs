@@ -19,6 +19,7 @@ using GitOpsKafka.Controllers.Schemas;
 using GitOpsKafka.Controllers.Topics;
 using GitOpsKafka.Controllers.Undeclared;
 using GitOpsKafka.Controllers.Users;
+using GitOpsKafka.Controllers.Users.Rotations;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Git;
@@ -199,6 +200,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
                 typeof(RegistryScanLoop),
                 typeof(ConnectScanLoop),
                 typeof(OperationLoop),
+                typeof(RotationRecordLoop),
                 typeof(HandledRequestLoop),
                 typeof(RejectionRetryLoop)
             );

@@ -186,6 +186,7 @@ public sealed class UpgradeTests
 
         // The first check of an external server or a mirror records a baseline, which may already exist.
         var objects = platform.Objects.Where(live => !IsBaseline(live) || recorded.Any(old => old.Key == live.Key));
+        objects = objects.Where(live => !IsRecordOfHandledRotation(live, recorded));
         var gainsAddresses = nodes.Exists(pod => pod.Status.HostIp is null);
         var (before, after) = (Contents(recorded, gainsAddresses), Contents(objects, gainsAddresses));
         Assert.True(before.SequenceEqual(after), string.Join('\n', before.Except(after).Concat(after.Except(before))));
@@ -267,6 +268,18 @@ public sealed class UpgradeTests
         && (
             live.Key.Name.EndsWith("-baseline", StringComparison.Ordinal)
             || live.Key.Name.EndsWith(".mirror-ledger", StringComparison.Ordinal)
+        );
+
+    /// <summary>A value that a user's Secret has handled gets a record that is finished from the start.</summary>
+    private static bool IsRecordOfHandledRotation(KubeObject live, IEnumerable<KubeObject> recorded) =>
+        live.Key.Type == ResourceType.KafkaOperations
+        && KafkaOperation.Read(live)
+            is {
+                Spec: { Type: "credential-rotation", Cause: "automatic" },
+                Status.Phase: OperationPhase.Succeeded
+            } record
+        && recorded.Any(old =>
+            old.Key == ResourceKinds.ObjectOf(record.Resource) && old.Status.Text("rotation") == record.Spec.Request
         );
 
     private static bool IsSlaHistory(KubeObject live) => live.Label(SlaHistoryConfigMap.Label) is not null;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
@@ -6,63 +7,105 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
 
 /// <summary>
-/// Replaces the credential of a user, and lasts until the previous one is revoked. The target is the user name, followed
-/// by the value of the annotation if that has requested the rotation.
+/// Replaces the credential of a user, and lasts until the previous one is revoked. The target is the user name, and the
+/// ID is a value of <see cref="MetadataKeys.Rotate"/>. A grace period that no value has requested is a state.
 /// </summary>
 public sealed class RotationOperation : OperationType
 {
     private RotationOperation()
-        : base("credential-rotation") { }
+        : base("credential-rotation") => IsRemembered = true;
 
     public static RotationOperation Instance { get; } = new();
+
+    /// <summary>The state of a record whose credential has reached the Secret, so that only the revocation is left.</summary>
+    public static object Issued { get; } = new Stage(IsIssued: true);
 
     public override string WayOut =>
         $"A rotation completes once it has started. Before that, remove the annotation {MetadataKeys.Rotate}.";
 
-    /// <summary>Returns whether a request must replace the credential. A first credential is no rotation.</summary>
-    /// <param name="request">The value of the annotation; null if there is none, or if it is an earlier one.</param>
-    public static bool IsDue(KubeObject live, string? request) =>
-        live.Status is { Secret: not null, UserName: not null }
-        && live.At("spec", "authentication") is not null
-        && request is not null
-        && request != live.Status.Rotation;
-
-    public override ObjectKey? FindInputRecord(KubeObject live, ObservedState observed) =>
-        LiveRelatedResources.Read(live) is KafkaUser user ? RotationValues.FindHistoryKey(user, observed) : null;
-
-    public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
-    {
-        var description = $"rotate the credential of user {live.Status.UserName}";
-        if (CredentialsStatus.Read(live)?.Previous is not null && FindIssued(live, observed) is { } issued)
+    /// <param name="live">Null if the resource does not exist yet.</param>
+    public static OperationRequest RequestOf(KafkaUser user, KubeObject? live, string value, string? clusterId) =>
+        new(Instance, user.Key, user.ClusterKey, user.UserName, value)
         {
-            // The reason counts only for a new record, which no request has opened.
-            yield return new DueOperation(issued, description)
+            Description = $"rotate the credential of user {user.UserName}",
+            Server = clusterId,
+            ResourceUid = live?.Uid,
+            Path = live is null ? null : FindManualAnnotation(live, MetadataKeys.Rotate),
+        };
+
+    /// <summary>Returns the value of the manifest, or else the live one, unless the status reports it.</summary>
+    public static string? FindUnreported(KafkaUser user, KubeObject? live)
+    {
+        var value = user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate)
+            ?? live?.Annotation(MetadataKeys.Rotate);
+        return value == live?.Status.Rotation ? null : value;
+    }
+
+    /// <summary>
+    /// Returns the value for which a plan replaces the credential, or null. A plan cannot read the Secret, so the worker
+    /// may find that the value is handled.
+    /// </summary>
+    public static string? FindPending(KafkaUser user, KubeObject? live, ObservedState observed)
+    {
+        if (FindUnreported(user, live) is { } value && !HasResult(value, user, observed))
+            return value;
+        return live is null ? null : FindInterrupted(live, observed)?.Spec.Request;
+    }
+
+    /// <summary>Returns a rotation that has started and must still issue its credential, or null.</summary>
+    public static KafkaOperation? FindInterrupted(KubeObject live, ObservedState observed) =>
+        Instance
+            .UnfinishedOf(live, observed)
+            .LastOrDefault(record => record is { IsRunning: true, Spec.Remembered: true } && !IsIssued(record, live));
+
+    /// <summary>Returns whether only the revocation of the previous credential can be left of a rotation.</summary>
+    public static bool IsIssued(KafkaOperation record, KubeObject live) =>
+        record.Status.ReadState<Stage>() is { IsIssued: true } || record.Spec.Request == live.Status.Rotation;
+
+    /// <summary>Searches the record that a worker has added as a view, or else the observed ones.</summary>
+    /// <returns>False if the record was not observed. Only a worker can rely on its absence.</returns>
+    internal static bool HasResult(string value, KafkaUser user, ObservedState observed)
+    {
+        var request = RequestOf(user, live: null, value, FindClusterId(user, observed));
+        var record = observed.ViewsOf<KafkaOperation>().GetValueOrDefault(user.Key) ?? request.FindRecord(observed);
+        return request.IsConcludedBy(record);
+    }
+
+    public override IEnumerable<OperationRequest> FindRequests(KubeObject resource, ObservedState observed)
+    {
+        if (LiveRelatedResources.Read(resource) is not KafkaUser { Spec.Authentication: not null } user)
+            yield break;
+        var clusterId = FindClusterId(user, observed);
+        if (FindUnreported(user, resource) is { } value)
+            yield return RequestOf(user, resource, value, clusterId);
+
+        if (
+            user.Status?.Credentials?.Previous is not null
+            && !UnfinishedOf(resource, observed)
+                .Any(record => record.Spec.Request.Length > 0 && IsIssued(record, resource))
+        )
+        {
+            yield return RequestOf(user, resource, value: "", clusterId) with
             {
                 HasStarted = true,
-                State = new Stage(IsIssued: true),
+                State = Issued,
                 AutomaticReason = "the credential was replaced, as after a change of a provided password",
-            };
-        }
-
-        var request = LiveRelatedResources.Read(live) is KafkaUser user
-            ? RotationValues.FindPending(user, live, observed)
-            : null;
-        if (IsDue(live, request))
-        {
-            yield return new DueOperation(TargetOf(live, request), description)
-            {
-                RequestPath = FindManualAnnotation(live, MetadataKeys.Rotate),
             };
         }
     }
 
-    public override OperationResult Conclude(KafkaOperation record, KubeObject live, ObservedState observed)
+    public override OperationResult? Conclude(KafkaOperation record, KubeObject live, ObservedState observed)
     {
-        if (IsIssued(record) || record.Spec.Target == TargetOf(live, live.Status.Rotation))
-            return OperationResult.Succeeded;
-        return record.IsWaiting
-            ? OperationResult.Withdrawn("its request was removed or replaced")
-            : new(OperationPhase.Unconfirmed, "its request was removed or replaced after its start");
+        if (IsIssued(record, live))
+        {
+            // A lost status does not show that the previous credential is revoked.
+            var isRevoked = live.Status.UserName is not null && CredentialsStatus.Read(live)?.Previous is null;
+            return isRevoked ? OperationResult.Succeeded : null;
+        }
+
+        var continues =
+            record is { IsRunning: true, Spec.Remembered: true } && live.At("spec", "authentication") is not null;
+        return continues ? null : base.Conclude(record, live, observed);
     }
 
     public override (string Reason, string Message)? ProgressOf(KafkaOperation record, KubeObject live)
@@ -70,30 +113,12 @@ public sealed class RotationOperation : OperationType
         if (CredentialsStatus.Read(live)?.Previous is not { Expired: not true, ValidUntil: { } end })
             return base.ProgressOf(record, live);
         var gracePeriod = $"the previous credential works until {DeletionDelays.Format(end)}";
-        return ("Progressing", IsIssued(record) ? gracePeriod : $"it follows the last rotation; {gracePeriod}");
+        return ("Progressing", IsIssued(record, live) ? gracePeriod : $"it follows the last rotation; {gracePeriod}");
     }
 
-    private static bool IsIssued(KafkaOperation record) => record.Status.ReadState<Stage>() is { IsIssued: true };
-
-    private static string TargetOf(KubeObject live, string? request) =>
-        request is null ? $"{live.Status.UserName}" : $"{live.Status.UserName}:{request}";
-
-    /// <summary>Returns the target of the rotation that is in its grace period.</summary>
-    /// <returns>Null if the status shows that period before it shows the request as handled.</returns>
-    private string? FindIssued(KubeObject live, ObservedState observed)
-    {
-        // A record is still waiting if its start could not be stored.
-        var unfinished = RecordsOf(live, observed).Where(record => !record.IsFinished).ToList();
-        var targets = unfinished.ConvertAll(record => record.Spec.Target);
-        var (requested, unrequested) = (TargetOf(live, live.Status.Rotation), TargetOf(live, request: null));
-        if (targets.Contains(requested))
-            return requested;
-
-        // The status loses the request if the Secret is deleted.
-        if (live.Status.Secret is null)
-            return unfinished.Find(IsIssued)?.Spec.Target;
-        return targets.Count == 0 || targets.Contains(unrequested) ? unrequested : null;
-    }
+    /// <returns>Null if the resource of the cluster was not observed, or has not reported an ID.</returns>
+    private static string? FindClusterId(KafkaUser user, ObservedState observed) =>
+        (observed.ReadIfObserved(user.ClusterKey) as IServerResource)?.Identity.ClusterId;
 
     private sealed record Stage(bool IsIssued);
 }

@@ -25,7 +25,7 @@ public sealed record RotationState(string UserName, UserCredential Credential, s
     /// Returns whether the credential must be replaced now. A rotation waits for the end of the previous grace period,
     /// because it would otherwise revoke a credential that clients may still use.
     /// </summary>
-    /// <param name="request">The current value of <see cref="MetadataKeys.Rotate"/>, or null.</param>
+    /// <param name="request">The value that the credential must satisfy, or null.</param>
     /// <param name="provided">The user-provided password, or null if the credential is generated.</param>
     public bool IsRotationDue(KafkaUser user, string? request, Password? provided)
     {

@@ -9,7 +9,7 @@ namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
 /// <param name="Provided">The user-provided password, or null if the credential is generated.</param>
 public sealed record RotationStep(RotationState State, string? NextName, Password? Provided, RotationAccess Access)
 {
-    /// <summary>The value of the annotation, unless it is an earlier one.</summary>
+    /// <summary>The value that the credential must satisfy, or null.</summary>
     public string? Request { get; private init; }
 
     /// <summary>Whether the change replaces or revokes a credential.</summary>

@@ -265,7 +265,8 @@ public sealed class RevokedCredentialTests
             Assert.False(Accepts("first"));
             Assert.True(Accepts("second"));
             OutcomeAssert.Rejected("CredentialRevoked", outcome);
-            Assert.All(await ListRecordsAsync(), record =>
+            var records = await Users.Api.ListAsync(ResourceType.KafkaOperations, null, null, default);
+            Assert.All(records.Items, record =>
                 Assert.DoesNotContain("first", record.Json.GetRawText(), StringComparison.Ordinal)
             );
             await ProvideAsync("third");
@@ -763,8 +764,8 @@ public sealed class RevokedCredentialTests
         await Users.Api.ApplyAsync(KubeObject.Of(ResourceType.Secrets, json), new(MetadataKeys.FieldManager), default);
     }
 
-    private async Task<List<KubeObject>> ListRecordsAsync() =>
-        [.. (await Users.Api.ListAsync(ResourceType.KafkaOperations, null, null, default)).Items];
+    /// <summary>Returns the histories.</summary>
+    private Task<List<KubeObject>> ListRecordsAsync() => Users.ListRecordsAsync(UserOperations.History);
 
     /// <summary>Replaces the only record with an edited copy, as a backup tool would.</summary>
     private async Task RestoreRecordAsync(Action<JsonObject> edit)

@@ -8,6 +8,7 @@ using GitOpsKafka.Controllers.Users;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -91,6 +92,12 @@ internal sealed class UserFixture
     public Task WaitAsync(double seconds) => _platform.WaitAsync(seconds);
 
     public Task<KubeObject?> FindAsync(ObjectKey key) => _platform.Api.GetAsync(key, default);
+
+    public async Task<List<KubeObject>> ListRecordsAsync(OperationType type)
+    {
+        var records = await _platform.Api.ListAsync(ResourceType.KafkaOperations, null, null, default);
+        return [.. records.Items.Where(record => record.At("spec", "type")?.GetString() == type.Name)];
+    }
 
     public Task DeleteAsync(ObjectKey key) => _platform.Api.DeleteConfirmedAsync(key);
 

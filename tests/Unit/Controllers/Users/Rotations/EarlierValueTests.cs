@@ -1,4 +1,11 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Contracts;
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
@@ -6,7 +13,7 @@ using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
 
-/// <summary>Tests that a handled value of the annotation does not rotate again, even if the status is lost.</summary>
+/// <summary>Tests that each value of the annotation rotates once and from its record, whatever a restore loses.</summary>
 public sealed class EarlierValueTests
 {
     private readonly RotationFixture _fixture = new();
@@ -39,6 +46,7 @@ public sealed class EarlierValueTests
         {
             await RotateAsync("first");
             var replaced = await _fixture.ReadLoginAsync();
+            await DeleteRecordsAsync();
             await RemoveStatusAsync();
             await RotateAsync("second");
             var login = await _fixture.ReadLoginAsync();
@@ -82,6 +90,122 @@ public sealed class EarlierValueTests
             Assert.Equal("first", (await _fixture.StatusAsync()).Rotation);
             Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
         });
+
+    [Fact]
+    public void Value_of_a_first_credential_is_skipped() => _fixture.Run(User(Scram, gracePeriod: null), async () =>
+        {
+            await DeleteUserAsync();
+            await _fixture.Users.ApplyObjectAsync(_fixture.Desired.Manifest);
+            await _fixture.RotateAsync("first");
+            await _fixture.RotateAsync("second");
+            var login = await _fixture.ReadLoginAsync();
+
+            await _fixture.RotateAsync("first");
+
+            Assert.Equal(login, await _fixture.ReadLoginAsync());
+            Assert.Equal("first Skipped, second Succeeded", await DescribeRecordsAsync());
+        });
+
+    [Fact]
+    public void Secret_loop_records_a_value_that_was_handled_without_a_record() =>
+        _fixture.Run(User(Scram, gracePeriod: null), async () =>
+        {
+            await _fixture.RotateAsync("first");
+            var login = await _fixture.ReadLoginAsync();
+            await DeleteRecordsAsync();
+
+            await _fixture.RunLoopsAsync(seconds: 5);
+
+            Assert.Equal("first Succeeded", await DescribeRecordsAsync());
+            Assert.Equal(login, await _fixture.ReadLoginAsync());
+        });
+
+    [Theory]
+    [InlineData(Scram, null)]
+    [InlineData(Scram, "5m")]
+    [InlineData(Mtls, null)]
+    public void Restore_without_statuses_neither_rotates_nor_stalls_the_user(string type, string? gracePeriod) =>
+        _fixture.Run(User(type, gracePeriod), async () =>
+        {
+            await RotateAsync("first");
+            var login = await _fixture.ReadLoginAsync();
+            var record = Assert.Single(await _fixture.Users.ListRecordsAsync(RotationOperation.Instance));
+            var json = record.ToNode();
+            json["metadata"] = new JsonObject { ["name"] = record.Key.Name, ["namespace"] = record.Key.Namespace };
+            json.Remove("status");
+            await DeleteRecordsAsync();
+            await _fixture.Users.Api.ApplyAsync(KubeObject.Of(record.Key.Type, json), new("velero"), default);
+            await RemoveStatusAsync();
+
+            await _fixture.ApplyAsync();
+
+            Assert.Equal(login, await _fixture.ReadLoginAsync());
+            Assert.Equal("first", (await _fixture.StatusAsync()).Rotation);
+            Assert.Null(await _fixture.PlanAsync());
+        });
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Secret_from_before_a_finished_rotation_is_rotated_again(bool restoresKafka) =>
+        _fixture.Run(User(Scram, gracePeriod: null), async () =>
+        {
+            var leaked = await _fixture.Users.GetPasswordAsync();
+            var saved = (await _fixture.Users.FindAsync(UserFixture.Secret))!.ToNode();
+            await _fixture.RotateAsync("leak");
+            foreach (var field in new[] { "uid", "resourceVersion", "managedFields", "creationTimestamp" })
+                saved["metadata"]!.AsObject().Remove(field);
+            await _fixture.Users.DeleteAsync(UserFixture.Secret);
+            var restored = KubeObject.Of(ResourceType.Secrets, saved);
+            await _fixture.Users.Api.ApplyAsync(restored, new(MetadataKeys.FieldManager), default);
+            if (restoresKafka)
+                await _fixture.Users.Kafka.SetPasswordAsync("checkout", new Password(leaked), 4096, default);
+
+            await _fixture.RunLoopsAsync(seconds: 5);
+            var stalled = (await _fixture.Users.FindAsync(UserFixture.User))!.FindTrueCondition("Stalled");
+            await _fixture.ApplyAsync();
+
+            Assert.Equal("PasswordOutdated", stalled?.Reason);
+            Assert.False(_fixture.Users.Accepts(leaked));
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
+            Assert.Equal("leak Succeeded", await DescribeRecordsAsync());
+        });
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("5m")]
+    public void Only_the_rotation_waits_for_its_record(string? gracePeriod) =>
+        _fixture.Run(User(Scram, gracePeriod), async () =>
+        {
+            var login = await _fixture.ReadLoginAsync();
+            await _fixture.Users.RotateAsync("first");
+
+            var outcome = await _fixture.Users.ApplyAsync(User(Scram, gracePeriod, "payments"), write =>
+            {
+                if (write.Contains("KafkaOperation", StringComparison.Ordinal))
+                    throw new KubernetesApiException(HttpStatusCode.Forbidden, "Forbidden", "exceeded quota");
+            });
+
+            Assert.Equal("RecordUnavailable", Assert.IsType<Outcome.Failed>(outcome).Reason);
+            Assert.Equal(login, await _fixture.ReadLoginAsync());
+            Assert.True(await _fixture.WorksAsync(login, "payments"));
+            Assert.Null((await _fixture.StatusAsync()).Rotation);
+        });
+
+    private async Task<string> DescribeRecordsAsync()
+    {
+        var records = await _fixture.Users.ListRecordsAsync(RotationOperation.Instance);
+        var lines = records
+            .Select(KafkaOperation.Read)
+            .Select(record => $"{record!.Spec.Request} {record.Status.Phase}");
+        return string.Join(", ", lines.Order(StringComparer.Ordinal));
+    }
+
+    private async Task DeleteRecordsAsync()
+    {
+        foreach (var record in await _fixture.Users.ListRecordsAsync(RotationOperation.Instance))
+            await _fixture.Users.DeleteAsync(record.Key);
+    }
 
     private Task DeleteUserAsync() =>
         _fixture.Users.RunWithLoopsAsync(async worker =>
