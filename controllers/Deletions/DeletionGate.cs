@@ -122,7 +122,8 @@ internal sealed class DeletionGate(
     private static void RequirePostponedRemoval(KafkaOperation record, Destruction target)
     {
         var isRetainedSecret =
-            record.Status.ReadState<PostponedRemoval>()?.Secret is { } secret
+            OperationType.Of(record) is OperationType<PostponedRemoval> type
+            && type.ParametersOf(record).Secret is { } secret
             && target == new Destruction(DestructibleType.Credential, secret);
         if (
             !isRetainedSecret

@@ -19,6 +19,7 @@ internal static class MigrationServices
             .AddLoop<AcceptanceLoop>()
             .AddLoop<ClusterRecordLoop>()
             .AddLoop<UserHistoryLoop>()
+            .AddLoop<RemovalRecordLoop>()
             .AddLoop<ProgressRecordLoop>()
             .AddLoop<HandledRequestLoop>()
             .AddLoop<ResetLedgerLoop>()

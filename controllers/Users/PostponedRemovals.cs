@@ -1,8 +1,8 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Users;
@@ -26,12 +26,13 @@ internal sealed class PostponedRemovals(
     IKubernetesApi kubernetes,
     UncachedObserver observer,
     WatchCaches caches,
-    OperationStore store,
+    OperationRecorder recorder,
     IKafkaAdminProvider kafka,
     UserWriter users,
     UserHistories histories,
+    TimeProvider time,
     ILogger<PostponedRemovals> logger
-) : IBackgroundStep
+) : ControlLoop
 {
     /// <summary>
     /// A cluster is deleted after its dependents. If it still runs this long after a release, a later commit has
@@ -39,7 +40,15 @@ internal sealed class PostponedRemovals(
     /// </summary>
     private static readonly TimeSpan DeletionTimeout = TimeSpan.FromMinutes(10);
 
-    public OperationType Type => UserOperations.Removal;
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(10);
+
+    public override LoopSettings Settings { get; } = new("continue", ResourceType.KafkaOperations);
+
+    public override bool Selects(KubeObject live, ObservedState observed) =>
+        live.At("spec")?.Text("type") == UserOperations.Removal.Name
+        && KafkaOperation.Read(live) is { IsFinished: false, Spec.Parameters: not null };
+
+    public override ResourceKey? OwnerOf(KubeObject live) => KafkaOperation.Read(live)?.Resource;
 
     /// <summary>
     /// Records the removal of each name of a user and retains its Secret, unless no volume outlives its cluster.
@@ -59,29 +68,33 @@ internal sealed class PostponedRemovals(
             return;
         var server = await observer.GetLiveAsync(cluster, cancellationToken);
         var retainsVolumes = server is null || ResourceKinds.Get(cluster.Kind).Deletion.RetainsAccess(server);
-        var removal = new PostponedRemoval(keepsPassword)
+        var removal = new PostponedRemoval
         {
+            KeepsPassword = keepsPassword,
             UserName = user.Status.UserName,
             HadCertificate = user.WasIssuedCertificate,
             Secret = retainsVolumes ? user.Status.Secret : null,
             ClusterUid = server?.Uid,
-            Deadline = server is null ? null : store.Now + DeletionTimeout,
+            Deadline = server is null ? null : time.GetUtcNow() + DeletionTimeout,
         };
+        var origin = RequestOrigin.Automatic(
+            ConfirmedDeletions.IsReleased(user)
+                ? "its resource was removed together with the cluster"
+                : "its resource was deleted while the cluster was gone"
+        );
         foreach (var name in names)
         {
-            var record = Create(user, cluster, name);
+            var request = RequestOf(user, cluster, name, removal);
             try
             {
-                if (await kubernetes.GetAsync(record.Key, cancellationToken) is null)
-                    await new TrackedOperation(store, record).SaveAsync(
-                        record.Status.WithState(removal),
-                        cancellationToken
-                    );
+                // A repeated finalization must not bring back a removal that has been withdrawn.
+                if (await recorder.ReadLatestAsync(request, cancellationToken) is null)
+                    await recorder.OpenAsync(request, origin, changeId: null, cancellationToken);
             }
             catch (KubernetesApiException rejection) when (rejection.IsRejection)
             {
                 // A terminating namespace accepts no record, and Kubernetes deletes its PVCs.
-                logger.UserLeftInKafka(record.Resource, $"its removal cannot be recorded: {rejection.Message}");
+                logger.UserLeftInKafka(request.Resource, $"its removal cannot be recorded: {rejection.Message}");
                 return;
             }
         }
@@ -97,18 +110,30 @@ internal sealed class PostponedRemovals(
             );
     }
 
-    public async Task ContinueAsync(
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        // The finalizer that has just created a record has yet to retain the Secret.
+        var record = KafkaOperation.Read(item.Live)!;
+        var isRecent = time.GetUtcNow() - record.Status.UpdatedAt < CheckInterval;
+        if (!isRecent && record is not { IsWaiting: true, IsCancelRequested: true })
+            await ContinueAsync(recorder.Track(record), item.Observed, cancellationToken);
+        return LoopResult.After(CheckInterval);
+    }
+
+    private async Task ContinueAsync(
         TrackedOperation operation,
         ObservedState cached,
         CancellationToken cancellationToken
     )
     {
         var (cluster, name) = (operation.Record.Parent, operation.Record.Spec.Target);
-        var removal = operation.Status.ReadState<PostponedRemoval>() ?? new PostponedRemoval(KeepsPassword: false);
+        var removal = UserOperations.Removal.ParametersOf(operation.Record);
         if (cached.Find(ResourceKinds.ObjectOf(cluster)) is not { IsTerminating: false } server)
         {
             if (!await RetainsAccessAsync(cluster, cancellationToken))
                 await WithdrawAsync($"{cluster} has no PVCs");
+            else if (operation.Record.MissingApproval is null)
+                await operation.ReportAsync("ClusterNotFound", DescribeWait(cluster), cancellationToken);
             return;
         }
 
@@ -125,7 +150,7 @@ internal sealed class PostponedRemovals(
 
         if (successors.Exists(user => user.Status?.UserName is null) || operation.Record.MissingApproval is not null)
             return;
-        if (server.Uid == removal.ClusterUid && store.Now < removal.Deadline)
+        if (server.Uid == removal.ClusterUid && time.GetUtcNow() < removal.Deadline)
             return;
 
         try
@@ -240,30 +265,23 @@ internal sealed class PostponedRemovals(
         return claims.Items.Any(claim => !claim.IsTerminating);
     }
 
-    private KafkaOperation Create(KubeObject user, ResourceKey cluster, string name) =>
-        new()
+    private static string DescribeWait(ResourceKey cluster) =>
+        $"the retained PVCs of {cluster} still grant the user access; the worker removes the user if "
+        + "the cluster runs without its KafkaUser, unless you delete those PVCs";
+
+    private static OperationRequest RequestOf(
+        KubeObject user,
+        ResourceKey cluster,
+        string name,
+        PostponedRemoval removal
+    ) =>
+        new(UserOperations.Removal, ResourceKinds.ResourceOf(user.Key), cluster, name, user.Uid)
         {
-            Spec = new KafkaOperationSpec
-            {
-                Type = Type.Name,
-                Server = cluster.Name,
-                Target = name,
-                Request = user.Uid,
-                Description = $"remove user {name} from {cluster}",
-                Resource = $"{ResourceKinds.ResourceOf(user.Key)}",
-                Parent = $"{cluster}",
-                Cause = "automatic",
-                RequestedBy = ConfirmedDeletions.IsReleased(user)
-                    ? "its resource was removed together with the cluster"
-                    : "its resource was deleted while the cluster was gone",
-            },
-            Status = new KafkaOperationStatus
-            {
-                ApprovalReason = ConfirmedDeletions.IsAwaited(user) ? "Git may still have contained the user" : null,
-                Reason = "ClusterNotFound",
-                Message =
-                    $"the retained PVCs of {cluster} still grant the user access; the worker removes the user if "
-                    + "the cluster runs without its KafkaUser, unless you delete those PVCs",
-            },
+            Description = $"remove user {name} from {cluster}",
+            Server = cluster.Name,
+            Parameters = removal,
+            // The resource is gone, so nothing can edit the request.
+            Hash = "",
+            ApprovalReason = ConfirmedDeletions.IsAwaited(user) ? "Git may still have contained the user" : null,
         };
 }

@@ -1,6 +1,5 @@
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Clusters.Security;
-using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Users.Rotations;
@@ -27,7 +26,6 @@ internal static class UserModule
             .AddSingleton<BrokerPropagation>()
             .AddSingleton<CertificateNames>()
             .AddSingleton<UserHistories>()
-            .AddBackgroundStep<PostponedRemovals>()
             .AddSingleton<TakeoverGuard>()
             .AddSingleton<CredentialTypeGuard>()
             .AddSingleton<UserOwnership>()
@@ -36,6 +34,7 @@ internal static class UserModule
             .AddSingleton<UserRemover>()
             .AddSingleton<IRestartGate, PasswordRepairGate>()
             .AddSingleton<IDeclaredUsers, DeclaredUsers>()
+            .AddLoop<PostponedRemovals>()
             .AddLoop<RotationRecordLoop>()
             .AddLoop<UserRemovalLoop>()
             .AddLoop<UserSecretLoop>();

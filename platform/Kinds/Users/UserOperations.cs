@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.FollowUps;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
@@ -11,18 +12,19 @@ public static class UserOperations
     public const string HistoryRequest = "credentials";
 
     /// <summary>Removes a deleted user from Kafka when its cluster returns.</summary>
-    public static OperationType Removal { get; } = new UserRemoval { IsCancelable = true, OutlivesResource = true };
+    public static OperationType<PostponedRemoval> Removal { get; } =
+        new UserRemoval { IsCancelable = true, OutlivesResource = true };
 
     /// <summary>Stores a <see cref="UserHistory"/>. Its record is finished from the start.</summary>
     public static OperationType History { get; } = new("user-history") { KeepsState = true };
 
-    private sealed class UserRemoval() : OperationType("user-removal")
+    private sealed class UserRemoval() : OperationType<PostponedRemoval>("user-removal")
     {
         internal override IEnumerable<FollowUp> ListFollowUps(KafkaOperation record)
         {
             var summary = $"remove from user {record.Spec.Target} its access, unless it is declared again";
             yield return new FollowUp(record.Parent, FollowUpAction.Request, summary);
-            if (record.Status.ReadState<Retained>()?.Secret is { } name)
+            if (record.Spec.Parameters is not null && ParametersOf(record).Secret is { } name)
             {
                 yield return new FollowUp(record.Parent, FollowUpAction.Delete, "delete a retained credential")
                 {
@@ -31,6 +33,4 @@ public static class UserOperations
             }
         }
     }
-
-    private sealed record Retained(string? Secret);
 }

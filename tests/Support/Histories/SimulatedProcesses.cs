@@ -201,6 +201,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
                 typeof(ConnectScanLoop),
                 typeof(OperationLoop),
                 typeof(RotationRecordLoop),
+                typeof(PostponedRemovals),
                 typeof(HandledRequestLoop),
                 typeof(RejectionRetryLoop)
             );
