@@ -37,6 +37,8 @@ internal static class ClusterSteps
             .AddStep<ScalingRecordStep>()
             // Neither can the previous security after the resource has been updated.
             .AddStep<SecurityRecordStep>()
+            // After a loss of the status, only the previous spec lists the quotas that the change removes.
+            .AddStep<QuotaRecordStep>()
             // The controllers that the brokers know cannot be derived after the ConfigMaps have been updated.
             .AddStep<BootstrapRestartStep>()
             // The levels with which a pod has started cannot be derived after the resource has been updated.

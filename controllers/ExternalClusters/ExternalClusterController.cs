@@ -11,6 +11,8 @@ internal sealed class ExternalClusterController(ReportingApplier resources, Obje
 {
     public override async Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken)
     {
+        if (QuotaWriter.LacksRecord(run, run.Resource.Live) && ExternalReasons.IsUsable(run.Resource.Live!))
+            await quotas.RecordRemovalsAsync(run, run.Resource.ToObservedState(), cancellationToken);
         var result = await base.ApplyAsync(run, cancellationToken);
         var observed = run.Resource.ToObservedState();
         if (

@@ -20,6 +20,43 @@ internal sealed class QuotaWriter(IKafkaAdminProvider kafka, StatusWriter status
     public static bool HasWork(ChangeRun run, Change? change) =>
         run.Requests<SetClientQuota>() || change?.Effects.OfType<SetClientQuota>().Any() == true;
 
+    /// <summary>Returns whether a change is about to replace a spec with quotas that the status does not list.</summary>
+    public static bool LacksRecord(ChangeRun run, KubeObject? live) =>
+        live is not null
+        && QuotaPlanning.AreDeclaredIn(live)
+        && ManagedQuotas.Of(live).IsEmpty
+        && live.Annotation(MetadataKeys.DesiredHash) != run.Desired.Hash;
+
+    /// <summary>Lists the quotas that a change removes. Call it before the manifest is applied.</summary>
+    /// <returns>Whether it has changed the status.</returns>
+    public async Task<bool> RecordRemovalsAsync(
+        ChangeRun run,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var view = await QuotaObserver.ReadAsync(kafka.For(run.Desired.Key), cancellationToken);
+            if (run.Plan(observed.WithView(run.Desired.Key, view)) is not { Blocked: null } change)
+                return false;
+            var removals = change.Effects.OfType<SetClientQuota>().Where(quota => quota.IsRemoval).ToList();
+            if (removals.Count > 0)
+                await RecordAsync(
+                    observed.Find(run.Resource.Key)!,
+                    removals,
+                    _ => ManagedQuotas.Pending,
+                    cancellationToken
+                );
+            return removals.Count > 0;
+        }
+        catch (ServerApiException)
+        {
+            // The manifest may be what makes Kafka respond. A quota that cannot be compared stays.
+            return false;
+        }
+    }
+
     /// <returns>A phrase that follows "waiting for"; null if Kafka has confirmed all quotas.</returns>
     /// <exception cref="ServerApiException">Kafka has rejected a request. The other quotas are set.</exception>
     public async Task<string?> WriteAsync(ChangeRun run, ObservedState observed, CancellationToken cancellationToken)

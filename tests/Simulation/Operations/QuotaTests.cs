@@ -3,6 +3,7 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Regressions;
 
@@ -61,6 +62,35 @@ public sealed class QuotaTests
             Assert.NotEqual(Manual, (await cluster.Admin.DescribeQuotasAsync(default))[DefaultUser]);
         });
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Quota_that_Git_removes_after_a_loss_of_the_status_is_removed_if_it_has_the_declared_limits(
+        bool isChanged
+    ) => OperatedCluster.Run($"{Brokers}, quotas: [{{user: <default>, producerByteRate: 1Mi}}]", async cluster =>
+        {
+            // The suspension keeps the worker from adopting the quota again before the commit arrives.
+            await cluster.SuspendAsync(isSource: true, isSuspended: true);
+            await cluster.WaitAsync(1);
+            await RemoveStatusAsync(cluster);
+            if (isChanged)
+                await cluster.Admin.SetQuotaAsync(DefaultUser, Manual, default);
+            await cluster.PushAsync(Brokers);
+            await cluster.WaitAsync(3);
+            Assert.Empty(ManagedQuotas.Of(cluster.Live));
+
+            await cluster.SuspendAsync(isSource: true, isSuspended: false);
+            await cluster.WaitUntilAsync(() => !QuotaPlanning.AreDeclaredIn(cluster.Live));
+            await cluster.WaitAsync(3);
+
+            Assert.Equal(isChanged, cluster.Kafka.Quotas.All.ContainsKey(DefaultUser));
+            var removal = new SetClientQuota(DefaultUser, QuotaLimits.None, Actual: null);
+            var effects = cluster
+                .Platform.Events.OfType<PlatformEvent.ChangeRequested>()
+                .SelectMany(one => one.Effects);
+            Assert.False(isChanged && effects.Any(effect => effect.Describes(removal)));
+        });
+
     [Fact]
     public void Rejected_quota_stops_no_restart_and_is_retried() => OperatedCluster.Run(Brokers, async cluster =>
         {
@@ -96,5 +126,14 @@ public sealed class QuotaTests
                 write.Target.EndsWith("/quota/client-id=etl", StringComparison.Ordinal)
             )
         );
+    }
+
+    private static async Task RemoveStatusAsync(OperatedCluster cluster)
+    {
+        foreach (var manager in (string[])[MetadataKeys.StatusManager, MetadataKeys.AcceptanceManager])
+        {
+            var empty = cluster.Live.ToApplyPatch("status", new JsonObject());
+            await cluster.Kubernetes.ApplyStatusAsync(empty, new ApplyOptions(manager), default);
+        }
     }
 }

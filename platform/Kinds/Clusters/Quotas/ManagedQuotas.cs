@@ -8,7 +8,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 /// <summary>
 /// The record in the status that lists the quota entities that a cluster resource has declared, so that the worker
 /// removes only those. It also has a hash of the limits that Kafka has confirmed, to separate drift from unfinished
-/// work. Without the record, the worker sets the declared quotas again and removes none. Pure.
+/// work. Without the record, the worker sets the declared quotas again. It then removes only those that the previous
+/// spec has declared with the limits that Kafka has. Pure.
 /// </summary>
 public static class ManagedQuotas
 {

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 
@@ -23,7 +24,10 @@ public static class QuotaPlanning
     {
         var view = observed.ViewsOf<QuotasView>().GetValueOrDefault(cluster.Key);
         var isSameCluster = view?.ClusterId == difference.Live?.Status.ClusterId;
-        return Compare(cluster, difference.Live, isSameCluster ? view : null);
+        var effects = Compare(cluster, difference.Live, isSameCluster ? view : null);
+        if (view is not null && isSameCluster)
+            effects.AddRange(FindUnrecordedRemovals(difference, cluster, view));
+        return effects;
     }
 
     /// <summary>Returns the writes that the live spec needs and that Kafka has not confirmed.</summary>
@@ -35,6 +39,29 @@ public static class QuotaPlanning
             .Where(quota => quota is not null && ClientQuotaChecks.FindProblem(quota) is null)
             .DistinctBy(quota => quota.ToEntity())
             .ToDictionary(quota => quota.ToEntity(), quota => quota.ToLimits());
+
+    /// <summary>
+    /// After a loss of the status, a quota is known to be the cluster's only if the previous spec has managed it, and
+    /// Kafka has exactly those limits.
+    /// </summary>
+    private static IEnumerable<SetClientQuota> FindUnrecordedRemovals(
+        ResourceDifference difference,
+        IClusterWithQuotas cluster,
+        QuotasView view
+    )
+    {
+        var previous = difference.Previous is { } old ? LiveRelatedResources.Read(old) : null;
+        if (
+            previous is not IClusterWithQuotas managed
+            || ServerPolicy.Of(previous).IsReadOnly
+            || !ManagedQuotas.Of(difference.Live).IsEmpty
+        )
+            return [];
+        var desired = LimitsOf(cluster.Quotas);
+        return from quota in LimitsOf(managed.Quotas)
+            where !desired.ContainsKey(quota.Key) && view.LimitsOf(quota.Key) == quota.Value
+            select new SetClientQuota(quota.Key, QuotaLimits.None, quota.Value);
+    }
 
     private static List<SetClientQuota> Compare(IClusterWithQuotas cluster, KubeObject? live, QuotasView? view)
     {
