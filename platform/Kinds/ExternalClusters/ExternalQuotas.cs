@@ -69,6 +69,7 @@ internal static class ExternalQuotas
         var deltas = effects
             .Where(quota => difference.IsManifestApplied ? quota.IsDrift : quota.IsKnownToDiffer)
             .Select(quota => quota.ToDelta());
-        return difference.ToChange(effects, ExternalDifferences.None.With(deltas), blocked);
+        var occurrences = blocked is null ? QuotaPlanning.OccurrencesOf(difference, effects) : [];
+        return difference.ToChange(effects, ExternalDifferences.None.With(deltas).WithVersions(occurrences), blocked);
     }
 }

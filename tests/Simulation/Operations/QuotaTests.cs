@@ -92,6 +92,27 @@ public sealed class QuotaTests
         });
 
     [Fact]
+    public void Each_adoption_after_a_loss_of_the_status_is_another_change() =>
+        OperatedCluster.Run($"{Brokers}, quotas: [{{user: <default>, producerByteRate: 1Mi}}]", async cluster =>
+        {
+            for (var loss = 0; loss < 2; loss++)
+            {
+                await cluster.WaitAsync(2);
+                var earlier = ReadChangeIds();
+
+                await RemoveStatusAsync(cluster);
+                await cluster.WaitUntilAsync(() => !ManagedQuotas.Of(cluster.Live).IsEmpty);
+
+                var later = ReadChangeIds()[earlier.Count..];
+                Assert.NotEmpty(later);
+                Assert.Empty(later.Intersect(earlier, StringComparer.Ordinal));
+            }
+
+            List<string> ReadChangeIds() =>
+                [.. cluster.Platform.Events.OfType<PlatformEvent.ChangeRequested>().Select(one => one.ChangeId)];
+        });
+
+    [Fact]
     public void Rejected_quota_stops_no_restart_and_is_retried() => OperatedCluster.Run(Brokers, async cluster =>
         {
             var pods = cluster.UidsOf(ResourceType.Pods);

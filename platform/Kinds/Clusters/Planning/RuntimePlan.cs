@@ -17,6 +17,7 @@ internal sealed record RuntimePlan(ImmutableArray<Effect> Effects, ExternalDiffe
         var quotas = QuotaPlanning.Plan(difference, cluster, observed);
         var drift = quotas.Where(quota => quota.IsDrift).Select(quota => quota.ToDelta()).ToList();
         var versions = quotas.ConvertAll(quota => quota.Entity.Describe());
+        versions.AddRange(QuotaPlanning.OccurrencesOf(difference, quotas));
         var view = observed.ViewsOf<LoggersView>().GetValueOrDefault(cluster.Key);
         var before =
             difference.Previous is { } old && ReadableClusters.TryRead(old) is { } previous

@@ -1,3 +1,4 @@
+using System.Globalization;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Objects;
@@ -29,6 +30,18 @@ public static class QuotaPlanning
             effects.AddRange(FindUnrecordedRemovals(difference, cluster, view));
         return effects;
     }
+
+    /// <summary>
+    /// Distinguishes each loss of the status, after which the same commit adopts the same quotas again. Such a loss also
+    /// resets the time of the condition.
+    /// </summary>
+    internal static IEnumerable<string> OccurrencesOf(ResourceDifference difference, List<SetClientQuota> effects) =>
+        effects.Count > 0
+        && !difference.MustApply
+        && ManagedQuotas.Of(difference.Live).IsEmpty
+        && difference.Live!.ConditionSince("Ready") is { } since
+            ? [since.ToString("O", CultureInfo.InvariantCulture)]
+            : [];
 
     /// <summary>Returns the writes that the live spec needs and that Kafka has not confirmed.</summary>
     internal static List<SetClientQuota> FindUnconfirmed(IClusterWithQuotas cluster, KubeObject live) =>
