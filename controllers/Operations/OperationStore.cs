@@ -81,9 +81,12 @@ internal sealed class OperationStore(IKubernetesApi kubernetes, IEventPublisher 
             return await ApplyAsync(record.Live);
         }
         catch (KubernetesApiException outdated)
-            when (outdated.IsConflict && record is { IsFinished: true, Live: not null })
+            when (outdated.IsConflict
+                && record is { IsFinished: true, Status.Phase: not OperationPhase.Withdrawn, Live: not null }
+            )
         {
-            // A cancellation that came too late must not make the worker lose a result that it knows.
+            // A cancellation that came too late must not make the worker lose a result that it knows. A withdrawal must
+            // yield to it, because the next record of the request would run.
             var live = await kubernetes.GetAsync(record.Key, cancellationToken);
             if (
                 live is null
