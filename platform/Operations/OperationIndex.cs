@@ -27,18 +27,22 @@ public static class OperationIndex
         ResourceKinds.ParentOf(live) ?? ResourceKinds.ResourceOf(live.Key);
 
     /// <summary>Returns the valid records of a resource, oldest first, without those of a predecessor with its name.</summary>
-    public static IEnumerable<KafkaOperation> RecordsOf(KubeObject live, ObservedState observed)
-    {
-        if (!observed.Objects.TryGetValue(ResourceType.KafkaOperations, out var records))
-            return [];
-        var index = ByResource.GetValue(records, all => all.Values.ToLookup(one => one.At("spec")?.Text("resource")));
-        return index[$"{ResourceKinds.ResourceOf(live.Key)}"]
+    public static IEnumerable<KafkaOperation> RecordsOf(KubeObject live, ObservedState observed) =>
+        ObjectsOf(live, observed)
             .Where(record => (record.Label(KafkaOperation.ResourceUidLabel) ?? live.Uid) == live.Uid)
             .OrderBy(record => record.At("metadata")?.Text("creationTimestamp"), StringComparer.Ordinal)
             .ThenBy(record => OperationKey.SequenceOf(record.Key))
             .ThenBy(record => record.Key)
             .Select(KafkaOperation.Read)
             .OfType<KafkaOperation>();
+
+    /// <summary>Returns the objects that name a resource, including invalid records and those of its predecessors.</summary>
+    public static IEnumerable<KubeObject> ObjectsOf(KubeObject live, ObservedState observed)
+    {
+        if (!observed.Objects.TryGetValue(ResourceType.KafkaOperations, out var records))
+            return [];
+        var index = ByResource.GetValue(records, all => all.Values.ToLookup(one => one.At("spec")?.Text("resource")));
+        return index[$"{ResourceKinds.ResourceOf(live.Key)}"];
     }
 
     /// <summary>Returns the object of the latest record of a request, or null if none was observed.</summary>
