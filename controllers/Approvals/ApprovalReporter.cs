@@ -7,7 +7,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Approvals;
 
 /// <summary>Describes the wait for an approval, and keeps its record. Thread-safe.</summary>
-internal sealed class ApprovalReporter(IEnumerable<ILossReader> losses, ResourceRecords records, TimeProvider time)
+internal sealed class ApprovalReporter(IEnumerable<ILossReader> losses, OperationRecorder records, TimeProvider time)
 {
     /// <summary>Returns the block that says what would be lost, and how to approve that.</summary>
     public async Task<BlockReason> DescribeAsync(

@@ -16,13 +16,13 @@ public sealed class ApprovalOperation : OperationType
 
     public static ApprovalOperation Instance { get; } = new();
 
-    public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
+    public override IEnumerable<OperationRequest> FindRequests(KubeObject resource, ObservedState observed)
     {
-        if (NeededApproval.Of(live) is not { } needed || FindGranted(needed.Result, live, observed) is not null)
+        if (NeededApproval.Of(resource) is not { } needed || FindGranted(needed.Result, resource, observed) is not null)
             yield break;
-        var key = ResourceKinds.ResourceOf(live.Key);
+        var key = ResourceKinds.ResourceOf(resource.Key);
         var description = needed.ManifestHash is null ? $"delete {key}" : $"apply {needed.Result} to {key}";
-        yield return new DueOperation(needed.Result, description);
+        yield return RequestOfState(resource, needed.Result, description);
     }
 
     public override string ResultToApprove(KafkaOperation record) => record.Spec.Target;
@@ -35,8 +35,7 @@ public sealed class ApprovalOperation : OperationType
     public override OperationResult ConcludeWithoutResource(KafkaOperation record) =>
         OperationResult.Withdrawn($"{record.Resource} was deleted");
 
-    internal override string? FindCommit(DueOperation operation, KubeObject live, ObservedState observed) =>
-        NeededApproval.Of(live)?.Commit;
+    internal override string? FindCommit(KubeObject live, ObservedState observed) => NeededApproval.Of(live)?.Commit;
 
     private static GrantedApproval? FindGranted(string result, KubeObject live, ObservedState observed) =>
         observed.ViewsOf<GrantedApproval>().GetValueOrDefault(ResourceKinds.ResourceOf(live.Key)) is { } granted
