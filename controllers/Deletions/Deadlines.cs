@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -19,4 +20,25 @@ internal static class Deadlines
             ApplyOptions.WorkerPatch,
             cancellationToken
         );
+
+    /// <summary>Writes a deadline that was computed from the present one, so that it overwrites no postponement.</summary>
+    /// <exception cref="KubernetesApiException">A conflict shows that the resource has changed.</exception>
+    public static Task<KubeObject> ReplaceDeadlineAsync(
+        this IKubernetesApi kubernetes,
+        KubeObject live,
+        string value,
+        CancellationToken cancellationToken
+    )
+    {
+        var metadata = new JsonObject
+        {
+            ["resourceVersion"] = live.ResourceVersion,
+            ["annotations"] = new JsonObject { [MetadataKeys.DeleteAt] = value },
+        };
+        return kubernetes.ApplyAsync(
+            live.ToApplyPatch("metadata", metadata),
+            ApplyOptions.WorkerPatch,
+            cancellationToken
+        );
+    }
 }

@@ -1,46 +1,151 @@
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.Deletions;
 
 /// <summary>
-/// Keeps the record of a delayed deletion, and applies its cancellation by removing the deadline. Each method does
-/// nothing for a resource without a delay. Thread-safe.
+/// Gives a delayed deletion its record, and lets it start only from that record. Each method does nothing for a resource
+/// without a delay. Thread-safe. See decision 0068.
 /// </summary>
-internal sealed class DelayRecorder(ResourceRecords records, IKubernetesApi kubernetes)
+internal sealed class DelayRecorder(
+    OperationRecorder records,
+    IKubernetesApi kubernetes,
+    TimeProvider time,
+    ILogger<DelayRecorder> logger
+)
 {
+    /// <summary>The time within which the worker that ends a delay for an approval stores the record of it.</summary>
+    private static readonly TimeSpan RecordingTime = TimeSpan.FromMinutes(1);
+
     private static DelayedDeletionOperation Type => DelayedDeletionOperation.Instance;
 
-    /// <param name="cause">The cause of the deletion; null if the caller does not know it.</param>
-    /// <returns>False if a cancellation has just changed the resource.</returns>
-    public async Task<bool> UpdateAsync(KubeObject live, CauseData? cause, CancellationToken cancellationToken)
+    /// <summary>Brings the records up to date with the deadline. It starts the delay again if its record is lost.</summary>
+    /// <param name="blocked">The event that the status has just reported; null for a periodic update.</param>
+    /// <returns>The resource afterward, and why its records keep the object.</returns>
+    public async Task<(KubeObject Live, DelayHold? Hold)> UpdateAsync(
+        KubeObject live,
+        PlatformEvent.ChangeBlocked? blocked,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!DeletionDelays.HasStarted(live))
+            return (live, null);
+        var observed = records.Cached;
+        var request = Type.RequestOf(live);
+        var record = request.FindRecord(observed);
+        if (!IsCurrent(record, live) && FindEarlierHold(live, observed) is { } earlier)
+            return (live, earlier);
+        // An invalid time requests nothing, so the loop of the record withdraws it.
+        if (DeletionDelays.DeadlineOf(live) is not { } deadline)
+            return (live, IsStopped(record) || DeletionDelays.IsCanceled(live) ? DelayHold.Canceled : null);
+
+        // The missing record may have been canceled, so the deadline of a new one must not surprise anyone.
+        var wasHeld = Removals.Of(live)!.Hold is DelayHold.Canceled or DelayHold.RecordInvalid;
+        var isApproved = blocked is { Reason.Code: DeletionDelays.Reason, DelaySeconds: 0 };
+        var now = time.GetUtcNow();
+        if (
+            (wasHeld || (deadline <= now && !isApproved))
+            && !IsCurrent(record, live)
+            && !IsCurrent(await ReadAsync(request, cancellationToken), live)
+        )
+        {
+            if (!wasHeld && now - deadline < RecordingTime)
+                return (live, null);
+            var restarted = now + DeletionDelays.LengthToRepeat(live, observed);
+            live = await kubernetes.ReplaceDeadlineAsync(live, DeletionDelays.Format(restarted), cancellationToken);
+        }
+
+        if (blocked is not null)
+            observed = observed.WithView(request.Resource, blocked.Cause);
+        var unfinished = await records.UpdateAsync(Type, live, observed, cancellationToken);
+        if (record is not { IsFinal: true })
+            record = unfinished.Find(request.Identifies) ?? await ReadAsync(request, cancellationToken);
+        if (IsStopped(record))
+            return (live, DelayHold.Canceled);
+        return (live, IsCurrent(record, live) ? null : DelayHold.Unrecorded);
+    }
+
+    /// <inheritdoc cref="DelayedDeletionOperation.FindInvalidRecord"/>
+    public ObjectKey? FindInvalidRecord(KubeObject live) => Type.FindInvalidRecord(live, records.Cached);
+
+    /// <summary>Returns whether a deletion has no delay, or a stored record that allows it now.</summary>
+    public async Task<bool> IsDueAsync(KubeObject live, CancellationToken cancellationToken) =>
+        !DeletionDelays.HasStarted(live)
+        || live.IsTerminating
+        || IsDue(await ReadAsync(Type.RequestOf(live), cancellationToken), live);
+
+    /// <summary>Marks the record as running. It precedes the last check before a destructive write.</summary>
+    /// <returns>False unless <see cref="IsDueAsync"/> is true.</returns>
+    /// <exception cref="KubernetesApiException">A conflict shows that the record may have been canceled just now.</exception>
+    public async Task<bool> TryStartAsync(KubeObject live, CancellationToken cancellationToken)
     {
         if (!DeletionDelays.HasStarted(live))
             return true;
-        var observed = cause is null
-            ? records.Cached
-            : records.Cached.WithView(ResourceKinds.ResourceOf(live.Key), cause);
-        var unfinished = await records.UpdateAsync(Type, live, observed, cancellationToken);
-        if (!unfinished.Exists(record => record.IsCancelRequested) || DeletionDelays.DeadlineOf(live) is null)
+        var record = await ReadAsync(Type.RequestOf(live), cancellationToken);
+        if (live.IsTerminating)
+        {
+            if (record is { IsWaiting: true })
+                await ReportAsync(record, state: null, cancellationToken);
             return true;
-        await kubernetes.SetDeadlineAsync(live, DelayedDeletionOperation.Never, cancellationToken);
-        return false;
-    }
+        }
 
-    /// <summary>Precedes the last check before a destructive write. That check then sees a cancellation.</summary>
-    public async Task StartAsync(KubeObject live, CancellationToken cancellationToken)
-    {
-        if (DeletionDelays.HasStarted(live) && !await records.TryStartAsync(Type, live, cancellationToken))
-            await kubernetes.SetDeadlineAsync(live, DelayedDeletionOperation.Never, cancellationToken);
+        if (record is null || !IsDue(record, live))
+            return false;
+        if (record.IsWaiting)
+            await records.Track(record).MarkRunningAsync(state: null, cancellationToken);
+        return true;
     }
 
     /// <summary>Follows the deletion in the server, because no worker could find the result once the resource is gone.</summary>
-    public Task CompleteAsync(KubeObject live, CancellationToken cancellationToken) =>
-        DeletionDelays.HasStarted(live)
-            ? records.SaveStateAsync(Type, live, DelayedDeletionOperation.LastStep, cancellationToken)
-            : Task.CompletedTask;
+    public async Task CompleteAsync(KubeObject live, CancellationToken cancellationToken)
+    {
+        if (
+            DeletionDelays.HasStarted(live)
+            && await ReadAsync(Type.RequestOf(live), cancellationToken) is { IsFinished: false } record
+            && (record.IsRunning || live.IsTerminating)
+        )
+            await ReportAsync(record, DelayedDeletionOperation.LastStep, cancellationToken);
+    }
+
+    /// <summary>Returns whether the latest record continues or concludes the request, so that it needs no new one.</summary>
+    private static bool IsCurrent(KafkaOperation? record, KubeObject live) =>
+        record is { IsFinal: true } || (record is { IsFinished: false } && record.ResourceUid == live.Uid);
+
+    private static bool IsStopped(KafkaOperation? record) =>
+        record is { IsFinal: true } or { IsFinished: false, IsCancelRequested: true };
+
+    /// <summary>Returns why the other records of the resource prevent a new one, or null.</summary>
+    private static DelayHold? FindEarlierHold(KubeObject live, ObservedState observed)
+    {
+        if (Type.FindLastRecord(live, observed) is { IsCancelRequested: true })
+            return DelayHold.Canceled;
+        return Type.FindInvalidRecord(live, observed) is null ? null : DelayHold.RecordInvalid;
+    }
+
+    private bool IsDue(KafkaOperation? record, KubeObject live) =>
+        record is { IsFinished: false, IsCancelRequested: false }
+        && record.ResourceUid == live.Uid
+        && Type.ParametersOf(record).Deadline <= time.GetUtcNow();
+
+    private async Task<KafkaOperation?> ReadAsync(OperationRequest request, CancellationToken cancellationToken) =>
+        await records.ReadLatestAsync(request, cancellationToken) is { } latest ? KafkaOperation.Read(latest) : null;
+
+    /// <summary>Stores the progress of a deletion that nothing can stop any longer, so a rejection must not block it.</summary>
+    private async Task ReportAsync(KafkaOperation record, object? state, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await records.Track(record).MarkRunningAsync(state, cancellationToken);
+        }
+        catch (KubernetesApiException rejection) when (rejection.IsRejection)
+        {
+            logger.ProgressNotRecorded(rejection, record.Resource);
+        }
+    }
 }

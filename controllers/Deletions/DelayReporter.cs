@@ -9,48 +9,64 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Deletions;
 
 /// <summary>Records the deadline of a delayed deletion on its resource, and describes it. Thread-safe.</summary>
-internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClientReader> clients, TimeProvider time)
+internal sealed class DelayReporter(
+    IKubernetesApi kubernetes,
+    DelayRecorder records,
+    IEnumerable<IClientReader> clients,
+    TimeProvider time
+)
 {
     /// <summary>
     /// Starts, keeps or ends the delay before a block is reported. The deadline survives other blocks of the same
     /// deletion, and nothing else.
     /// </summary>
     /// <returns>
-    /// The resource afterward, the block to report, and whether a delay runs. An outdated event has no block.
+    /// The resource afterward, the block to report, and the delay that runs, if any. A new delay has no start yet. An
+    /// outdated event has no block.
     /// </returns>
-    public async Task<(KubeObject Live, BlockReason? Block, bool IsDelayed)> PrepareAsync(
+    public async Task<(KubeObject Live, BlockReason? Block, RemovalStatus? Delay)> PrepareAsync(
         KubeObject live,
         PlatformEvent.ChangeBlocked blocked,
         CancellationToken cancellationToken
     )
     {
         // A canceled deletion must not get a new deadline if the other resource turns out to be on another server.
-        var isCanceled = live.Annotation(MetadataKeys.DeleteAt) == DelayedDeletionOperation.Never;
+        var isCanceled = DeletionDelays.IsCanceled(live);
         var isBackInGit =
             blocked.Operation != ChangeOperation.Delete
             || blocked.IsHandover == true
             || blocked.Reason.Code == OrderingBlocks.HandoverPending
             || (blocked.Reason.Code == Handovers.StillWanted && !isCanceled);
         var hasStarted = DeletionDelays.HasStarted(live);
+        var removal = Removals.Of(live);
         if (blocked.Reason.Code != DeletionDelays.Reason)
         {
             // The block may have been planned before the delay was reported, and must not hide it.
             return hasStarted && !isBackInGit
-                ? (live, DeletionDelays.WithDeadline(blocked.Reason, live), true)
-                : (await CancelAsync(live, cancellationToken), blocked.Reason, false);
+                ? (live, DeletionDelays.WithDeadline(blocked.Reason, live), removal)
+                : (await CancelAsync(live, cancellationToken), blocked.Reason, null);
         }
 
-        if (blocked.DelaySeconds is { } seconds && (seconds == 0 || !hasStarted || !DeletionDelays.HasNoEnd(live)))
+        // An event that is delivered again, or that was planned before a cancellation, must not replace the record.
+        var isReplaced = blocked.ReplacedDeadline == (live.Annotation(MetadataKeys.DeleteAt) ?? "");
+        var isResumed = isCanceled && isReplaced && blocked.DelaySeconds == 0;
+        var isMoved =
+            blocked.DelaySeconds == 0
+                ? !isCanceled && !(DeletionDelays.DeadlineOf(live) <= time.GetUtcNow())
+                : isReplaced && !DeletionDelays.HasNoEnd(live);
+        if (blocked.DelaySeconds is { } seconds && (!hasStarted || isResumed || isMoved))
         {
             var deadline = DeletionDelays.Format(NextDeadline(live, seconds));
             live = await kubernetes.SetDeadlineAsync(live, deadline, cancellationToken);
         }
         else if (!hasStarted)
         {
-            return (live, null, false);
+            return (live, null, null);
         }
 
-        return (live, await DescribeAsync(live, cancellationToken), true);
+        // The start identifies the request, and a cancellation is final for it.
+        var delay = removal is { Delayed: true } && !isResumed ? removal : new RemovalStatus();
+        return (live, await DescribeAsync(live, delay.Hold, cancellationToken), delay);
     }
 
     /// <summary>Returns the state that is written with the condition of a blocked deletion.</summary>
@@ -58,6 +74,7 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
         KubeObject live,
         Condition block,
         bool isDelayed,
+        DelayHold? hold,
         CancellationToken cancellationToken
     ) =>
         new()
@@ -65,6 +82,7 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
             Reason = block.Reason,
             Since = block.LastTransitionTime,
             Delayed = isDelayed ? true : null,
+            Hold = hold,
             ObjectId = isDelayed ? await FindObjectIdAsync(live, cancellationToken) : null,
         };
 
@@ -83,20 +101,29 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
     }
 
     /// <summary>Returns the block that the status of a resource with a deadline must report now.</summary>
-    public async Task<BlockReason> DescribeAsync(KubeObject live, CancellationToken cancellationToken)
+    public async Task<BlockReason> DescribeAsync(KubeObject live, DelayHold? hold, CancellationToken cancellationToken)
     {
         var kind = ResourceKinds.Get(live.Key.Type.Kind);
         var noun = kind.Deletion.Destroys!.Noun;
         var command = $"{NeededApproval.CommandFor(ResourceKinds.ResourceOf(live.Key))} --now";
+        if (hold == DelayHold.Canceled)
+            return Keep($"its deletion was canceled; restore its manifest; to delete it now, run: {command}");
+        if (hold == DelayHold.RecordInvalid)
+        {
+            var record = records.FindInvalidRecord(live)?.ToString() ?? "one of its records";
+            return Keep(
+                $"{record} has no valid status, and may have been canceled; "
+                    + "restore its manifest, or delete that record to start the delay again"
+            );
+        }
+
+        if (hold == DelayHold.Unrecorded)
+            return Keep("the worker cannot store its KafkaOperation; check the roles and the quota for that kind");
         if (DeletionDelays.DeadlineOf(live) is not { } deadline)
         {
-            var cause =
-                live.Annotation(MetadataKeys.DeleteAt) == DelayedDeletionOperation.Never
-                    ? "its deletion was canceled; restore its manifest"
-                    : $"the annotation {MetadataKeys.DeleteAt} is not a time after its removal, in the format 2027-01-31T09:30:00Z";
-            return new BlockReason(
-                DeletionDelays.Reason,
-                $"the {noun} is kept, because {cause}; to delete it now, run: {command}"
+            return Keep(
+                $"the annotation {MetadataKeys.DeleteAt} is not a time after its removal, in the format "
+                    + $"2027-01-31T09:30:00Z; to delete it now, run: {command}"
             );
         }
 
@@ -110,6 +137,8 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
             $"the {noun} will be deleted at {DeletionDelays.Format(deadline)}; {usage}; "
                 + $"to keep it, restore its manifest; to delete it now, run: {command}"
         );
+
+        BlockReason Keep(string cause) => new(DeletionDelays.Reason, $"the {noun} is kept, because {cause}");
     }
 
     /// <summary>

@@ -61,7 +61,7 @@ internal sealed class DeletionCheck(
         if (
             !run.Live.IsTerminating
             && DeletionDelays.IsReported(run.Live)
-            && !(DeletionDelays.DeadlineOf(run.Live) <= time.GetUtcNow())
+            && (DeletionDelays.HasNoEnd(run.Live) || !(DeletionDelays.DeadlineOf(run.Live) <= time.GetUtcNow()))
         )
             return Superseded;
         // A new leader does not know this request, so it would not withdraw it.

@@ -69,6 +69,9 @@ internal sealed class DeletionGate(
     {
         if (WriteScope.Current?.Run is not DeleteRun run || run.Resource.Key != key)
             throw new DeletionDeniedException($"{key}", "no change requests its deletion");
+        // A release destroys nothing, but the deletion of its cluster follows it.
+        if (ClusterReleases.IsRelease(run.Change) && !await delays.IsDueAsync(run.Live, cancellationToken))
+            throw NotDue($"{key}");
         if (KeptObjects.IsKept(run.Change))
             return;
         if (!ResourceKinds.Get(key.Type.Kind).Deletion.NeedsTeardown)
@@ -132,6 +135,10 @@ internal sealed class DeletionGate(
             throw new DeletionDeniedException($"{target}", $"{record.Key} does not request it");
     }
 
+    /// <summary>The change ends, and the <see cref="DelayLoop"/> reports the cause in the status.</summary>
+    private static DeletionDeniedException NotDue(string target) =>
+        new(target, "no record allows its delayed deletion", new StepResult.Done(new Outcome.Superseded(0)));
+
     private static bool IsAboutCleanup(string setting) =>
         setting.Split('.').Any(word => word is "retention" or "cleanup" or "compaction");
 
@@ -170,10 +177,23 @@ internal sealed class DeletionGate(
         if (writes.NeedsConfirmation(run))
             run.Doubt ??= await writes.ConfirmDeletionAsync(run, cancellationToken);
         if (run.Doubt is null)
-            await delays.StartAsync(run.Live, cancellationToken);
+            await StartDelayedAsync(run, target, cancellationToken);
         if (await deletions.CheckAsync(run, cancellationToken) is not null || KeptObjects.IsKept(run.Change))
             throw new DeletionDeniedException(target, "the request is no longer valid", new StepResult.Replan());
         return run.Live;
+    }
+
+    private async Task StartDelayedAsync(DeleteRun run, string target, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (!await delays.TryStartAsync(run.Live, cancellationToken))
+                throw NotDue(target);
+        }
+        catch (KubernetesApiException outdated) when (outdated.IsConflict)
+        {
+            throw new DeletionDeniedException(target, "its record has changed", new StepResult.Replan());
+        }
     }
 
     private async Task<KubeObject> RequireRemovalAsync(Run run, Destruction target, CancellationToken cancellationToken)

@@ -97,15 +97,17 @@ internal sealed class BlockReporter(
         // A later block of the same wait may not know its commit.
         if (needed is { Commit: null } && wasWaiting?.ManifestHash == needed.ManifestHash)
             needed = needed with { Commit = wasWaiting?.Commit };
-        (live, var block, var isDelayed) = await delays.PrepareAsync(live, blocked, stoppingToken);
+        (live, var block, var delay) = await delays.PrepareAsync(live, blocked, stoppingToken);
         if (block is null)
             return;
 
+        // A new delay has its own start, which distinguishes it from every earlier removal of the resource.
+        var continued = delay is { Since: null } ? null : reported;
         // The same block can follow a new generation, if this event has superseded the end of the previous block.
-        var condition = Conditions.Blocked(reported, block, live.Generation, status.Now);
+        var condition = Conditions.Blocked(continued, block, live.Generation, status.Now);
         var removal =
             blocked.Operation == ChangeOperation.Delete
-                ? await delays.RecordOfAsync(live, condition, isDelayed, stoppingToken)
+                ? await delays.RecordOfAsync(live, condition, delay is not null, delay?.Hold, stoppingToken)
                 : null;
         var isReported =
             Conditions.Of(live).Contains(condition) && removal == Removals.Of(live) && needed == wasWaiting;
@@ -113,7 +115,7 @@ internal sealed class BlockReporter(
             ? live
             : await status.WriteBlockAsync(live, new BlockStatus(condition, removal, needed), stoppingToken);
         // A crash may have followed the write of the status, and only this event knows the cause.
-        await records.UpdateAsync(written, blocked.Cause, stoppingToken);
+        await records.UpdateAsync(written, blocked, stoppingToken);
         if ((needed ?? wasWaiting) is not null)
             await approvals.UpdateRecordAsync(written, stoppingToken);
         if (reported?.Reason == block)

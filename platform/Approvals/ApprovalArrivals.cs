@@ -116,13 +116,19 @@ public class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResource, Re
         var earlier = before?.Uid == after.Uid ? before : null;
         ReadApproval(key, earlier, after, revision.Resources.GetValueOrDefault(key));
 
+        // Only an approval that follows a cancellation resumes the deletion.
+        if (FindCanceledDelay(after) is { } canceled && canceled != FindCanceledDelay(earlier))
+            End(key);
+
         var deadline = after.Annotation(MetadataKeys.DeleteAt);
         if (deadline == earlier?.Annotation(MetadataKeys.DeleteAt))
             return;
-        if (deadline == DelayedDeletionOperation.Never)
-            End(key);
         SetDeadlineUnseen(key, deadline is not null && !HasArrived(earlier, after, MetadataKeys.DeleteAt));
     }
+
+    /// <summary>Returns the start of the delay of a canceled deletion, or null.</summary>
+    private static DateTimeOffset? FindCanceledDelay(KubeObject? live) =>
+        live is not null && DeletionDelays.IsCanceled(live) ? Removals.Of(live)!.Since : null;
 
     private void ReadApproval(ResourceKey key, KubeObject? before, KubeObject after, DesiredResource? desired)
     {

@@ -162,6 +162,10 @@ public closed record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public long? DelaySeconds { get; init; }
 
+        /// <summary>The deadline of a deletion delay that starts again with this event. Absent for other blocks.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? ReplacedDeadline { get; init; }
+
         /// <summary>The approval that would end the block. Absent if none would.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public NeededApproval? NeededApproval { get; init; }

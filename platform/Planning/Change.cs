@@ -83,6 +83,9 @@ public sealed record Change(
     /// <summary>For a deletion that needs a new deadline, the length of its delay; otherwise null.</summary>
     public TimeSpan? Delay { get; init; }
 
+    /// <summary>For a delay that starts again, the value of <c>delete-at</c> that the plan has seen; otherwise null.</summary>
+    public string? ReplacedDeadline { get; init; }
+
     /// <summary>Whether the change waits only for the end of a deletion delay, which is not a failure.</summary>
     public bool IsScheduled => DeletionDelays.IsCauseOf(Blocked?.Code);
 

@@ -1,3 +1,4 @@
+using System.Globalization;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
@@ -7,14 +8,11 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>
-/// A deletion that has a deadline. The deadline stays on the resource, where the planner reads it and a user can change
-/// it. A <see cref="CauseData"/> in the views of the resource names the commit that has removed it.
+/// A deletion that has a deadline. Its input is the annotation <see cref="MetadataKeys.DeleteAt"/>, so a postponement is
+/// an edit. A <see cref="CauseData"/> in the views of the resource names the commit that has removed it.
 /// </summary>
-public sealed class DelayedDeletionOperation : OperationType
+public sealed class DelayedDeletionOperation : OperationType<DelayedDeletionParameters>
 {
-    /// <summary>The value of <see cref="MetadataKeys.DeleteAt"/> after a cancellation.</summary>
-    public const string Never = "never";
-
     private DelayedDeletionOperation()
         : base("delayed-deletion") => IsCancelable = true;
 
@@ -28,40 +26,79 @@ public sealed class DelayedDeletionOperation : OperationType
         data is PlatformEvent.OperationDecided { Decision: nameof(OperationPhase.Canceled) } decided
         && decided.Operation.Contains($"/{Instance.Name}-", StringComparison.Ordinal);
 
-    public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
+    /// <summary>
+    /// Returns the request of a resource whose delay has started. It has no parameters while the deadline is invalid.
+    /// Its key has no UID, so that a restored resource finds its restored record.
+    /// </summary>
+    public OperationRequest RequestOf(KubeObject live)
     {
-        if (!DeletionDelays.HasStarted(live) || DeletionDelays.DeadlineOf(live) is null)
-            yield break;
-        var kind = ResourceKinds.Get(live.Key.Type.Kind);
+        var key = ResourceKinds.ResourceOf(live.Key);
+        var server = OperationIndex.ServerOf(live);
         var name = Declarations.NameOf(LiveRelatedResources.Read(live)) ?? live.Key.Name;
-        yield return new DueOperation(name, $"delete {kind.Deletion.Destroys!.Noun} {name} after its delay")
+        // One commit can remove two resources of the same object.
+        var start = StartOf(live).UtcDateTime.ToString("yyyyMMdd'T'HHmmss'Z'", CultureInfo.InvariantCulture);
+        var id = $"{start}-{Planner.Hash([$"{key}"])[..8]}";
+        return new OperationRequest(this, key, server, name, id)
         {
+            Description = $"delete {ResourceKinds.Get(key.Kind).Deletion.Destroys!.Noun} {name} after its delay",
+            Server = $"{server}",
+            ResourceUid = live.Uid,
+            Parameters = DeletionDelays.DeadlineOf(live) is { } deadline
+                ? new DelayedDeletionParameters { Deadline = deadline.ToUniversalTime() }
+                : null,
             // A deletion with kubectl overtakes the delay.
             HasStarted = live.IsTerminating,
         };
     }
 
-    public override OperationResult Conclude(KafkaOperation record, KubeObject live, ObservedState observed)
+    public override IEnumerable<OperationRequest> FindRequests(KubeObject resource, ObservedState observed)
     {
-        var cause =
-            record.IsCancelRequested ? $"{record.AuthorOf(KafkaOperation.CancelAnnotation)} canceled it"
-            : live.Annotation(MetadataKeys.DeleteAt) is null ? $"{record.Resource} is no longer pruned"
-            : $"the annotation {MetadataKeys.DeleteAt} has no valid deadline";
-        if (record.IsRunning)
-            return new(OperationPhase.Unconfirmed, $"{cause}, but the server may have received the deletion");
-        return new(record.IsCancelRequested ? OperationPhase.Canceled : OperationPhase.Withdrawn, cause);
+        if (!DeletionDelays.HasStarted(resource) || DeletionDelays.DeadlineOf(resource) is null)
+            return [];
+        var request = RequestOf(resource);
+        // The gate sends no further write for a running record that is canceled, so that record needs a result.
+        var isStopped = request.FindRecord(observed) is { IsRunning: true, IsCancelRequested: true };
+        return isStopped && !resource.IsTerminating ? [] : [request];
     }
 
-    public override OperationResult ConcludeWithoutResource(KafkaOperation record) =>
+    /// <summary>Returns an invalid record of the resource, or null. A restore changes the UID, so any UID counts.</summary>
+    public ObjectKey? FindInvalidRecord(KubeObject live, ObservedState observed) =>
+        OperationIndex
+            .ObjectsOf(live, observed)
+            .Where(record => record.Key.Namespace == OperationIndex.ServerOf(live).Namespace)
+            .Where(record => record.At("spec")?.Text("type") == Name && KafkaOperation.Read(record) is null)
+            .MinBy(record => record.Key)
+            ?.Key;
+
+    /// <summary>Returns the newest record of the resource that has changed since the start of its delay, or null.</summary>
+    public KafkaOperation? FindLastRecord(KubeObject live, ObservedState observed) =>
+        RecordsOf(live, observed).LastOrDefault(record => record.Status.Since >= StartOf(live));
+
+    public override OperationResult Conclude(KafkaOperation record, KubeObject live, ObservedState observed)
+    {
+        if (!DeletionDelays.HasStarted(live))
+            return OperationResult.Stopped(record, $"the pruning of {record.Resource} ended");
+        if (DeletionDelays.DeadlineOf(live) is null)
+            return OperationResult.Stopped(record, $"the annotation {MetadataKeys.DeleteAt} lost its valid deadline");
+        return OperationResult.Stopped(
+            record,
+            record.IsCancelRequested ? "the worker stopped it" : "another record took over the deletion"
+        );
+    }
+
+    public override OperationResult? ConcludeWithoutResource(KafkaOperation record) =>
         record.Status.ReadState<Stage>() is { IsLastStep: true }
             ? OperationResult.Succeeded
             : base.ConcludeWithoutResource(record);
 
-    internal override string? FindCommit(DueOperation operation, KubeObject live, ObservedState observed) =>
+    /// <summary>The record of a postponement inherits the commit, which only the event of the block has.</summary>
+    internal override string? FindCommit(KubeObject live, ObservedState observed) =>
         observed.ViewsOf<CauseData>().GetValueOrDefault(ResourceKinds.ResourceOf(live.Key))
             is { IsCausedByCommit: true } cause
             ? cause.Commit.Sha
-            : null;
+            : FindLastRecord(live, observed)?.Commit;
+
+    private static DateTimeOffset StartOf(KubeObject live) => Removals.Of(live)?.Since ?? default;
 
     private sealed record Stage(bool IsLastStep);
 }

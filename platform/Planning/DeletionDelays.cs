@@ -40,13 +40,28 @@ public static class DeletionDelays
 
     /// <summary>
     /// Returns whether the resource has a deadline. Without the webhook, any author can write the annotation, so it
-    /// counts only while the status records the delay.
+    /// counts only while the status records the delay. The removal of the annotation does not end a cancellation.
     /// </summary>
     public static bool HasStarted(KubeObject live) =>
-        live.Annotation(MetadataKeys.DeleteAt) is not null && Removals.Of(live)?.Delayed == true;
+        Removals.Of(live) is { Delayed: true } removal
+        && (live.Annotation(MetadataKeys.DeleteAt) is not null || removal.Hold == DelayHold.Canceled);
 
-    /// <summary>Returns whether a delayed deletion was canceled, or has an invalid deadline.</summary>
-    public static bool HasNoEnd(KubeObject live) => HasStarted(live) && DeadlineOf(live) is null;
+    /// <summary>Returns whether the status reports that the record of a delayed deletion is canceled.</summary>
+    public static bool IsCanceled(KubeObject live) => Removals.Of(live)?.Hold == DelayHold.Canceled;
+
+    /// <summary>Returns whether a delayed deletion is held by its record, or has an invalid deadline.</summary>
+    public static bool HasNoEnd(KubeObject live) =>
+        HasStarted(live) && (Removals.Of(live)!.Hold is not null || DeadlineOf(live) is null);
+
+    /// <summary>
+    /// Returns the length of a delay that a worker starts again: its length so far, or that of its servers if it is
+    /// longer. A commit may have shortened the latter since.
+    /// </summary>
+    public static TimeSpan LengthToRepeat(KubeObject live, ObservedState observed) =>
+        AncestorsOf(ResourceKinds.ParentOf(live), observed)
+            .Select(server => LengthOf(TextOf(observed.Find(server)!)))
+            .Append((DeadlineOf(live) - Removals.Of(live)?.Since) ?? TimeSpan.Zero)
+            .Max();
 
     /// <summary>Returns whether a deletion waits for its delay, even if something else blocks it for now.</summary>
     internal static bool IsWaiting(Change deletion, ObservedState observed) =>
@@ -115,10 +130,15 @@ public static class DeletionDelays
     {
         if (block.Code is Reason or Due || block.Details?.NamesDeadline == true)
             return block;
-        var end = DeadlineOf(live) is { } deadline ? $"ends at {Format(deadline)}" : "has no valid end";
+        var state = Removals.Of(live)?.Hold switch
+        {
+            DelayHold.Canceled => "its deletion was canceled, and only an approval with --now resumes it",
+            null when DeadlineOf(live) is { } deadline => $"the deletion delay still ends at {Format(deadline)}",
+            _ => "the deletion delay still has no valid end",
+        };
         return block with
         {
-            Explanation = $"the deletion delay still {end}; {block.Explanation}",
+            Explanation = $"{state}; {block.Explanation}",
             Details = (block.Details ?? new BlockDetails()) with { NamesDeadline = true },
         };
     }
@@ -134,39 +154,52 @@ public static class DeletionDelays
             return deletion;
 
         var live = observed.Find(deletion.Key)!;
-        var isImmediate = AncestorsOf(deletion, observed)
-            .Prepend(deletion.Key)
-            .Any(key => observed.Consent.Covers(key, Approval.ImmediateDeletion));
+        var removal = Removals.Of(live);
+        var isImmediate = removal?.Hold switch
+        {
+            // The approval of a server may precede the cancellation, which ends only that of the resource.
+            DelayHold.Canceled => observed.Consent.Covers(deletion.Key, Approval.ImmediateDeletion),
+            DelayHold.RecordInvalid => false,
+            _ => AncestorsOf(deletion, observed)
+                .Prepend(deletion.Key)
+                .Any(key => observed.Consent.Covers(key, Approval.ImmediateDeletion)),
+        };
         var text = FindDelay(live, revision, observed);
         var verb = ClusterReleases.IsRelease(deletion) ? "released" : "deleted";
+        var deadline = live.Annotation(MetadataKeys.DeleteAt);
         if (!HasStarted(live))
+        {
+            // The removal of the annotation must not end a delay that its server no longer has.
+            text ??= removal is { Delayed: true } ? Recommended : null;
             return text is null || isImmediate
                 ? deletion
-                : Block($"{text} after the commit is applied", LengthOf(text));
+                : Block($"{text} after the commit is applied", LengthOf(text), deadline);
+        }
 
         // A restore of Kubernetes can bring back a deadline that was postponed or canceled since.
         var isUnseen = observed.Consent.UnseenDeadlines.Contains(deletion.Key) && deletion.Approval is null;
-        if (isUnseen && !isImmediate && text is not null && DeadlineOf(live) is not null)
-            return Block($"{text} after the start of the reconciler", LengthOf(text));
+        if (isUnseen && !isImmediate && text is not null && !HasNoEnd(live))
+            return Block($"{text} after the start of the reconciler", LengthOf(text), deadline);
 
         var recorded = Removals.BlockOf(live)!.Reason;
         if (recorded.Code == Due)
             return deletion;
         if (isImmediate)
-            return Block("now", TimeSpan.Zero);
+            return Block("now", TimeSpan.Zero, IsCanceled(live) ? deadline ?? "" : null);
         // The worker's message has the deadline and the clients.
         return recorded.Code == Reason && recorded == ReportedBlock.Of(live)?.Reason
             ? deletion with
             {
                 Blocked = recorded,
             }
-            : Block("at the recorded time", delay: null);
+            : Block("at the recorded time", delay: null, replaced: null);
 
-        Change Block(string when, TimeSpan? delay) =>
+        Change Block(string when, TimeSpan? delay, string? replaced) =>
             deletion with
             {
                 Blocked = new BlockReason(Reason, $"the {type.Noun} is {verb} {when}; until then, a revert keeps it"),
                 Delay = delay,
+                ReplacedDeadline = replaced,
                 IsBlockUnreported = true,
             };
     }

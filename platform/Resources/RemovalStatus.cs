@@ -14,11 +14,14 @@ public sealed record RemovalStatus
     [Description("The reason why the deletion waits.")]
     public string Reason { get; init; } = "";
 
-    [Description("Time since which a change of the resource has been blocked.")]
+    [Description("Time since which a change of the resource has been blocked, or at which its deletion delay started.")]
     public DateTimeOffset? Since { get; init; }
 
     [Description("True if the deletion delay has started. Only then does gitopskafka.io/delete-at count.")]
     public bool? Delayed { get; init; }
+
+    [Description("Why the record of the delayed deletion keeps the object, whatever the deadline is.")]
+    public DelayHold? Hold { get; init; }
 
     [Description("For a topic, its ID at the start of the delay, or none. A topic with another ID is not deleted.")]
     public string? ObjectId { get; init; }

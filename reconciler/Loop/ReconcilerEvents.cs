@@ -60,6 +60,7 @@ internal static class ReconcilerEvents
             )
             {
                 DelaySeconds = (long?)change.Delay?.TotalSeconds,
+                ReplacedDeadline = change.ReplacedDeadline,
                 NeededApproval = change.NeededApproval,
                 Approval = change.Approval,
                 IsHandover = Handovers.IsHandover(change) ? true : null,

@@ -103,9 +103,13 @@ internal static class WorkerMetadata
     {
         var previous = TextAt(request.OldObject, "metadata", "annotations", MetadataKeys.DeleteAt);
         var value = TextAt(request.Object, "metadata", "annotations", MetadataKeys.DeleteAt);
-        if (previous is null || value is null or DelayedDeletionOperation.Never || value == previous)
+        if (previous is null || value is null || value == previous)
             yield break;
-        if (!(DeletionDelays.ParseDeadline(value) >= DeletionDelays.ParseDeadline(previous)))
+        // Any valid time corrects an invalid one.
+        if (
+            DeletionDelays.ParseDeadline(value) is not { } deadline
+            || deadline < DeletionDelays.ParseDeadline(previous)
+        )
             yield return Deny(
                 FieldPath.Metadata.Field("annotations").Key(MetadataKeys.DeleteAt),
                 "you can only postpone it, to a time such as 2027-01-31T09:30:00Z; to delete now, run "

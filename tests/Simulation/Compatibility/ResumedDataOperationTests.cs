@@ -41,7 +41,8 @@ public sealed class ResumedDataOperationTests
                     cluster.Kubernetes,
                     ResourceKey.Of("KafkaTopic", "streaming", Topic)
                 );
-                await cluster.WaitAsync(minutes: 12);
+                // The deadline of 0.2.0 is kept, and has passed. An earlier release has not recorded its delay.
+                await cluster.WaitAsync(minutes: release == "523cb95e" ? 3 : 12);
                 Assert.Null(cluster.Kafka.Topics.Find(Topic));
             }
         ).AssertResumes(release);

@@ -1,7 +1,10 @@
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
+using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Simulation.Audit;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes;
 using GitOpsKafka.Tests.Support.Generated.Model;
@@ -87,6 +90,93 @@ public sealed class DelayedDeletionRecordTests
         });
 
     [Fact]
+    public void Postponement_replaces_the_record_and_keeps_its_ID_and_commit() =>
+        RunAfterRemoval(async platform =>
+        {
+            var later = DeadlineOf(platform.Records[0]).AddMinutes(10);
+
+            await SetDeadlineAsync(platform, DeletionDelays.Format(later));
+            await platform.ExpectAsync("Withdrawn", "Waiting");
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
+
+            Assert.True(HasTopic(platform));
+            var (first, second) = (platform.Records[0], platform.Records[1]);
+            Assert.Equal(later, DeadlineOf(second));
+            Assert.Equal(first.Text("spec", "request"), second.Text("spec", "request"));
+            Assert.Equal(platform.Head, second.Text("spec", "commit"));
+            await platform.ExpectAsync("Withdrawn", "Succeeded");
+        });
+
+    [Fact]
+    public void Only_a_second_removal_starts_a_canceled_delay_again() =>
+        RunAfterRemoval(async platform =>
+        {
+            var deadline = DeadlineOf(platform.Records[0]);
+            await CancelAsync(platform);
+            Assert.Equal(deadline, DeletionDelays.DeadlineOf(LiveOf(platform)));
+
+            await SetDeadlineAsync(platform, DeletionDelays.Format(deadline.AddMinutes(1)));
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
+            await SetDeadlineAsync(platform, null);
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
+            Assert.True(HasTopic(platform));
+            Assert.Equal(["Canceled"], platform.Phases);
+
+            await platform.PushAsync(Delayed);
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(2));
+            await platform.PushAsync(Delayed.Without(Topic));
+            await platform.ExpectAsync("Canceled", "Waiting");
+            await platform.ExpectAsync("Canceled", "Succeeded");
+        });
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(10)]
+    public void Loss_of_a_canceled_record_starts_the_whole_delay_again(int minutesLater) =>
+        RunAfterRemoval(async platform =>
+        {
+            await CancelAsync(platform);
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(minutesLater));
+            var canceled = platform.Records[0];
+
+            await AssertWholeDelayAfterLossAsync(platform, canceled);
+
+            platform.LostResults.Add("Canceled");
+        });
+
+    [Fact]
+    public void Record_without_its_status_keeps_the_topic_until_it_is_deleted() =>
+        RunAfterRemoval(async platform =>
+        {
+            var key = platform.Records[0].Key;
+            var restore = new WriteRequest("velero", "", SimulatedUser.Person);
+            var kubernetes = platform.Platform.Environment.Kubernetes;
+            kubernetes.UseAdmission(null);
+
+            kubernetes.Verbs.Update(key, restore, json => json.Remove("status"));
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
+
+            Assert.True(HasTopic(platform));
+            Assert.Contains($"{key} has no valid status", LiveOf(platform).FindTrueCondition("Blocked")?.Message);
+            await AssertWholeDelayAfterLossAsync(platform, platform.Records[0]);
+        });
+
+    [Fact]
+    public void Invalid_time_keeps_the_topic_until_it_is_corrected() =>
+        RunAfterRemoval(async platform =>
+        {
+            platform.Platform.Environment.Kubernetes.UseAdmission(null);
+
+            await SetDeadlineAsync(platform, "never");
+            await platform.ExpectAsync("Withdrawn");
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
+            Assert.True(HasTopic(platform));
+
+            await SetDeadlineAsync(platform, DeletionDelays.Format(NowOf(platform).AddMinutes(2)));
+            await platform.ExpectAsync("Withdrawn", "Succeeded");
+        });
+
+    [Fact]
     public void Deletion_of_a_connector_succeeds_with_its_finalizer()
     {
         var manifests = WrittenWorkloads.Patch(
@@ -106,6 +196,35 @@ public sealed class DelayedDeletionRecordTests
             );
         });
     }
+
+    /// <summary>Cancels the record, and waits until the status reports that.</summary>
+    private static async Task CancelAsync(RecordedPlatform platform)
+    {
+        await platform.CancelAsync();
+        await platform.ExpectAsync("Canceled");
+        await platform.Platform.WaitAsync(TimeSpan.FromMinutes(2));
+        Assert.True(DeletionDelays.IsCanceled(LiveOf(platform)));
+    }
+
+    private static async Task AssertWholeDelayAfterLossAsync(RecordedPlatform platform, KubeObject record)
+    {
+        var lostAt = NowOf(platform);
+        await platform.Platform.Environment.Kubernetes.DeleteAsync(record.Key, record.Uid, default);
+        await platform.ExpectAsync("Waiting");
+
+        Assert.True(DeadlineOf(platform.Records[0]) >= lostAt.AddMinutes(5));
+        await platform.Platform.WaitAsync(TimeSpan.FromMinutes(4));
+        Assert.True(HasTopic(platform));
+        await platform.ExpectAsync("Succeeded");
+    }
+
+    private static async Task SetDeadlineAsync(RecordedPlatform platform, string? value) =>
+        await platform.Platform.CauseAsync(new Incident.ResourceAnnotated(Topic, MetadataKeys.DeleteAt, value));
+
+    private static DateTimeOffset NowOf(RecordedPlatform platform) => platform.Platform.Environment.Clock.GetUtcNow();
+
+    private static DateTimeOffset DeadlineOf(KubeObject record) =>
+        DelayedDeletionOperation.Instance.ParametersOf(KafkaOperation.Read(record)!).Deadline;
 
     private static KubeObject LiveOf(RecordedPlatform platform) =>
         platform.Platform.Environment.Kubernetes.Store.Find(ResourceKinds.ObjectOf(Topic))!.Object;

@@ -19,9 +19,12 @@ internal sealed class RecordedPlatform(SimulatedPlatform platform, string type)
         [
             .. from record in platform.Environment.Kubernetes.Store.List(ResourceType.KafkaOperations, null).Items
             where record.Text("spec", "type") == type
-            orderby record.Text("spec", "request")
+            orderby record.Text("spec", "request"), record.Key
             select record,
         ];
+
+    /// <summary>The results of the records that the scenario has deleted, which the audit log must still have.</summary>
+    public List<string> LostResults { get; } = [];
 
     public string[] Phases => [.. Records.Select(record => record.Text("status", "phase")!)];
 
@@ -39,7 +42,10 @@ internal sealed class RecordedPlatform(SimulatedPlatform platform, string type)
 
             await platform.WaitAsync(TimeSpan.FromMinutes(1));
             var results = platform.Events.OfType<PlatformEvent.OperationDecided>().DistinctBy(result => result.EventId);
-            Assert.Equal(recorded.Phases.Order(), results.Select(result => result.Decision).Order());
+            Assert.Equal(
+                recorded.Phases.Concat(recorded.LostResults).Order(),
+                results.Select(result => result.Decision).Order()
+            );
             Assert.Empty(platform.Violations);
             return true;
         });

@@ -77,15 +77,18 @@ public sealed class WorkerMetadataTests
     [InlineData(MetadataKeys.DeleteAt, "2027-02-02T09:30:00Z", true)]
     [InlineData(MetadataKeys.DeleteAt, "2027-01-31T09:30:00Z", false)]
     [InlineData(MetadataKeys.DeleteAt, "now", false)]
+    [InlineData(MetadataKeys.DeleteAt, "never", false)]
+    [InlineData(MetadataKeys.DeleteAt, "2027-02-02T09:30:00Z", true, "never")]
     [InlineData(MetadataKeys.ApprovedBy, "delete until 2027-02-01:root", false)]
     public void User_can_postpone_a_deadline_but_neither_shorten_it_nor_name_an_approver(
         string name,
         string value,
-        bool isAllowed
+        bool isAllowed,
+        string previous = "2027-02-01T09:30:00Z"
     )
     {
         var old = JsonNode.Parse(Reviews.Orders)!;
-        old["metadata"]!["annotations"] = new JsonObject { [MetadataKeys.DeleteAt] = "2027-02-01T09:30:00Z" };
+        old["metadata"]!["annotations"] = new JsonObject { [MetadataKeys.DeleteAt] = previous };
         var edited = old.DeepClone();
         edited["metadata"]!["annotations"]![name] = value;
         var review = JsonNode.Parse(Reviews.Update(old.ToJsonString(), edited.ToJsonString(), "KafkaTopic"))!;

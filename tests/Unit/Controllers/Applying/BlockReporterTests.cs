@@ -58,6 +58,27 @@ public sealed class BlockReporterTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Delay_starts_again_only_for_an_event_that_names_its_deadline()
+    {
+        var delay = Blocked(new BlockReason(DeletionDelays.Reason, "")) with
+        {
+            Operation = ChangeOperation.Delete,
+            DelaySeconds = 600,
+        };
+        await ReportAsync(delay);
+        var first = await GetLiveAsync();
+        _clock.Advance(TimeSpan.FromMinutes(1));
+
+        await ReportAsync(delay);
+        Assert.Equal(DeletionDelays.DeadlineOf(first), DeletionDelays.DeadlineOf(await GetLiveAsync()));
+
+        await ReportAsync(delay with { ReplacedDeadline = first.Annotation(MetadataKeys.DeleteAt) });
+        var restarted = await GetLiveAsync();
+        Assert.Equal(DeletionDelays.DeadlineOf(first)!.Value.AddMinutes(1), DeletionDelays.DeadlineOf(restarted));
+        Assert.Equal(Removals.Of(first)!.Since, Removals.Of(restarted)!.Since);
+    }
+
+    [Fact]
     public async Task Blocked_condition_is_added_next_to_Ready_and_redelivery_changes_nothing()
     {
         await ReportAsync(Blocked(PartitionDecrease));
