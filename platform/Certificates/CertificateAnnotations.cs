@@ -7,7 +7,10 @@ namespace GitOpsKafka.Platform.Certificates;
 /// <summary>The annotations on certificate Secrets.</summary>
 public static class CertificateAnnotations
 {
-    /// <summary>The annotation on a key Secret with the rotation requests that were handled, one per line.</summary>
+    /// <summary>
+    /// The annotation on a key Secret with the last rotation request that was handled. The webhook has no records, so
+    /// its Secret has all of them, one per line.
+    /// </summary>
     public const string HandledRequests = MetadataKeys.Prefix + "ca-rotated-for";
 
     /// <summary>

@@ -1,11 +1,9 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Options;
 
@@ -22,11 +20,11 @@ internal sealed class CertificateLoop(
     ServedCertificateReader servedReader,
     BrokerCertificateReloader reloader,
     CertificateRestartAnnotator restartAnnotator,
+    CaRotationStarter rotations,
     CertificateMetrics metrics,
     CertificateWarnings warnings,
     IOptions<CertificateOptions> options,
-    TimeProvider time,
-    ResourceRecords? records = null
+    TimeProvider time
 ) : ClusterLoop
 {
     public override LoopSettings Settings { get; } =
@@ -65,13 +63,13 @@ internal sealed class CertificateLoop(
             cancellationToken
         );
         await restartAnnotator.AnnotateAsync(cluster.Key, result.Plan.NodesToRestart, observed, cancellationToken);
-        if (records is not null)
+
+        // The records come last, so that no renewal waits for them.
+        if (await rotations.StartAsync(result, cancellationToken) is { Count: > 0 } started)
         {
-            var view = records.Cached.WithView(
-                cluster.Key,
-                new CaRotationView(result.Desired, result.State, time.GetUtcNow())
-            );
-            await records.UpdateAsync(CaRotationOperation.Instance, result.Cluster, view, cancellationToken);
+            observed = started.Aggregate(observed, (known, record) => known.With(record));
+            await reconciler.ReconcileAsync(cluster, generation, observed, presented, cancellationToken);
+            return LoopResult.After(options.Value.PendingInterval);
         }
 
         return result.Plan.NodesToReload.IsEmpty ? LoopResult.Done : LoopResult.After(options.Value.PendingInterval);

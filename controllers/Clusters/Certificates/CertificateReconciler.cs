@@ -71,7 +71,7 @@ internal sealed class CertificateReconciler(
     }
 
     /// <param name="generation">The generation of a cached spec, which must still be that of the cluster.</param>
-    /// <param name="observed">Contains the Services and pods.</param>
+    /// <param name="observed">Contains the Services and pods. A requested rotation also needs its record.</param>
     /// <param name="served">
     /// See <see cref="CertificateState.ServedThumbprints"/>. If it is empty, the steps that depend on it are omitted.
     /// </param>
@@ -134,7 +134,8 @@ internal sealed class CertificateReconciler(
         for (var steps = 0; ; steps++)
         {
             var state = CertificateState.Of(desired, secrets, served, time.GetUtcNow()) with { StartTimes = started };
-            var plan = CertificatePlan.Next(desired, state, time.GetUtcNow());
+            var rotations = CaRotationOperation.Instance.FindStarted(live, state, observed);
+            var plan = CertificatePlan.Next(desired with { Rotations = rotations }, state, time.GetUtcNow());
             if (plan.Step is not { } step || steps == MaxSteps)
                 return new CertificateReconcileResult(live, plan, state, desired);
             var write = writeBuilder.Render(step, state, time.GetUtcNow());

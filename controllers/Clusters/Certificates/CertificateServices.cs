@@ -27,6 +27,7 @@ internal static class CertificateServices
             .AddSingleton<ServedCertificateReader>()
             .AddSingleton<BrokerCertificateReloader>()
             .AddSingleton<CertificateRestartAnnotator>()
+            .AddSingleton<CaRotationStarter>()
             .AddSingleton<CertificateWarnings>()
             .AddLoop<CertificateLoop>();
     }

@@ -3,6 +3,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
 
@@ -19,6 +20,8 @@ internal sealed class CertificateWarnings(
     ILogger<CertificateWarnings> logger
 )
 {
+    public const string Problem = "CertificateProblem";
+
     private static readonly TimeSpan RepeatInterval = TimeSpan.FromDays(1);
 
     /// <summary>
@@ -47,26 +50,30 @@ internal sealed class CertificateWarnings(
             return;
 
         foreach (var expiry in expiries.Where(expiry => expiry.IsExpiringSoon))
-            await WarnOnceAsync(
+            await WarnAboutAsync(
                 "CertificateExpires",
                 $"certificate {expiry.Name} expires at {expiry.NotAfter:yyyy-MM-ddTHH:mm:ssZ} and was not renewed"
             );
         foreach (var pod in pending.Keys.Where(pod => now - pending[pod] >= OverdueAfter))
-            await WarnOnceAsync(
+            await WarnAboutAsync(
                 "CertificateNotLoaded",
                 $"{pod} has not loaded its new certificate after several minutes; "
                     + "check its log for the cause, or restart it"
             );
         foreach (var problem in result.Plan.Problems)
-            await WarnOnceAsync("CertificateProblem", problem.ToString());
+            await WarnAboutAsync(Problem, problem.ToString());
 
-        async Task WarnOnceAsync(string reason, string message)
-        {
-            if (_lastWarnedAt.TryGetValue((cluster, message), out var last) && now - last < RepeatInterval)
-                return;
-            _lastWarnedAt[(cluster, message)] = now;
-            logger.CertificateWarning(cluster, message);
-            await events.RecordAsync(result.Cluster, reason, message, isWarning: true, cancellationToken);
-        }
+        Task WarnAboutAsync(string reason, string message) =>
+            WarnOnceAsync(result.Cluster, reason, message, cancellationToken);
+    }
+
+    public async Task WarnOnceAsync(KubeObject live, string reason, string message, CancellationToken cancellationToken)
+    {
+        var (cluster, now) = (ResourceKinds.ResourceOf(live.Key), time.GetUtcNow());
+        if (_lastWarnedAt.TryGetValue((cluster, message), out var last) && now - last < RepeatInterval)
+            return;
+        _lastWarnedAt[(cluster, message)] = now;
+        logger.CertificateWarning(cluster, message);
+        await events.RecordAsync(live, reason, message, isWarning: true, cancellationToken);
     }
 }

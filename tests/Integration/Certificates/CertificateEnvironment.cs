@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Writes;
@@ -164,6 +165,8 @@ internal sealed class CertificateEnvironment : IAsyncDisposable
             .AddSingleton<KubernetesEventRecorder>()
             .AddSingleton<WriteRecorder>()
             .AddSingleton<WorkerAssignment>()
+            .AddSingleton<OperationStore>()
+            .AddSingleton<OperationRecorder>()
             .AddSingleton(
                 new WatchCaches(_cluster.Api, null, TimeProvider.System, new Random(1), NullLoggerFactory.Instance)
             )

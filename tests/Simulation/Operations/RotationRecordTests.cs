@@ -148,7 +148,7 @@ public sealed class RotationRecordTests
             await platform.ExpectAsync("Succeeded");
 
             Assert.Equal($"CN=orders {kind} CA v2", IssuerOf(platform, kind));
-            Assert.Equal($"{kind}-ca-2", platform.Records[0].Text("spec", "target"));
+            Assert.Equal($"{kind}-ca", platform.Records[0].Text("spec", "target"));
         });
 
     [Theory]

@@ -156,7 +156,7 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/ca-rotated-for",
             "Secret with a CA key",
-            "The rotation requests that were handled, one per line.",
+            "The last rotation request that was handled. The Secret of the webhook has all of them, one per line.",
         ],
         [
             "gitopskafka.io/ca-trusted-since",

@@ -74,24 +74,17 @@ internal static class CaPlanning
                 : new(kind, provided, null, "a different user-provided CA is configured");
         if (desired.UserProvidedCaSecrets.ContainsKey(kind))
             return null;
+        var request = desired.Rotations.GetValueOrDefault(kind);
         if (live.UsableCa is not { } current)
-            return new(
-                kind,
-                null,
-                desired.Rotations.GetValueOrDefault(kind),
-                "the previous CA can no longer issue certificates"
-            );
+            return new(kind, null, request, "the previous CA can no longer issue certificates");
         if (CertificateTimes.RenewAt(current.Certificate) <= now)
             return new(
                 kind,
                 null,
-                null,
+                request,
                 $"the previous CA expires at {current.Certificate.NotAfter:yyyy-MM-ddTHH:mm:ssZ}"
             );
-        return
-            desired.Rotations.TryGetValue(kind, out var request)
-            && !live.HasHandled(request)
-            && !desired.DefersRotations
+        return request is not null && request != live.HandledRequest && !desired.DefersRotations
             ? new(kind, null, request, "a rotation was requested")
             : null;
     }
@@ -147,7 +140,7 @@ internal static class CaPlanning
                     + $"{CertificateSecrets.KeyFile}, or remove the annotation that names it to use a generated "
                     + $"{CertificateSecrets.KindName(kind)} CA"
             );
-        if (desired.Rotations.TryGetValue(kind, out var request) && !live.HasHandled(request))
+        if (desired.RotationEntries.TryGetValue(kind, out var entry) && entry != live.HandledRequest)
             yield return new(
                 "CERT-011",
                 $"the {CertificateSecrets.KindName(kind)} CA is user-provided, so GitOpsKafka cannot rotate "

@@ -24,12 +24,14 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
             CertificateStep.MakeAuthority make => RenderKeySecret(
                 make.Kind,
                 state.Of(make.Kind),
-                CaFiles(make.UserProvided ?? CreateCa(make.Kind, state.Of(make.Kind), now))
+                CaFiles(make.UserProvided ?? CreateCa(make.Kind, state.Of(make.Kind), now)),
+                request: desired.EntryForGeneratedCa(make.Kind)
             ),
             CertificateStep.NoteLostKey note => RenderKeySecret(
                 note.Kind,
                 state.Of(note.Kind),
-                CaFiles(note.Certificate.Pem, key: null)
+                CaFiles(note.Certificate.Pem, key: null),
+                request: desired.EntryForGeneratedCa(note.Kind)
             ),
             CertificateStep.PrepareAuthority prepare => RenderPreparedCa(prepare, state.Of(prepare.Kind), now),
             CertificateStep.PromoteAuthority promote => RenderPromotedCa(promote.Kind, state.Of(promote.Kind), now),
@@ -71,7 +73,10 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
         return files;
     }
 
-    /// <param name="request">The rotation request that the write handles, if any.</param>
+    /// <param name="request">
+    /// The rotation request that the write handles, if any. A new Secret gets a new key anyway, so it handles the entry
+    /// that the annotation already has.
+    /// </param>
     private SecretWrite RenderKeySecret(
         CaKind kind,
         LiveCa live,
@@ -82,7 +87,7 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
     {
         if (crossSigned is not null)
             files[CertificateSecrets.CrossSignedFile] = crossSigned.Pem;
-        var annotations = CertificateAnnotations.AddHandled(live.HandledRequests, request) is { } handled
+        var annotations = (request ?? live.HandledRequest) is { } handled
             ? new Dictionary<string, string> { [CertificateAnnotations.HandledRequests] = handled }
             : null;
         var name = CertificateSecrets.KeySecretName(desired.Cluster, kind);

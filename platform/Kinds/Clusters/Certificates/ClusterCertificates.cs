@@ -42,7 +42,7 @@ public static class ClusterCertificates
                         [new NodeNames(Principals.Operator, [])]
                     )
                     : null,
-                Rotations = RotationRequests.Parse(
+                RotationEntries = RotationRequests.Parse(
                     cluster.Metadata.Annotations.GetValueOrDefault(RotationRequests.Annotation)
                 ),
                 UserProvidedCaSecrets = UserProvidedCaSecrets(cluster),

@@ -22,7 +22,10 @@ public sealed record DesiredCertificates(string Cluster, string Namespace, Immut
     /// </summary>
     public ImmutableDictionary<CaKind, string> UserProvidedCaSecrets { get; init; } = [];
 
-    /// <summary>The rotation requests in the annotation <see cref="RotationRequests.Annotation"/>.</summary>
+    /// <summary>The entries of the annotation <see cref="RotationRequests.Annotation"/>. They start no rotation.</summary>
+    public ImmutableDictionary<CaKind, string> RotationEntries { get; init; } = [];
+
+    /// <summary>The ID of the running record that requests the replacement of each current CA.</summary>
     public ImmutableDictionary<CaKind, string> Rotations { get; init; } = [];
 
     /// <summary>Whether a requested rotation must not begin yet. Renewals are not affected.</summary>
@@ -34,6 +37,10 @@ public sealed record DesiredCertificates(string Cluster, string Namespace, Immut
     /// </summary>
     internal IEnumerable<CertificateGroup> AllGroups =>
         Operator is { } operatorGroup ? Nodes.Prepend(operatorGroup) : Nodes;
+
+    /// <summary>Returns null if the annotation has no entry for the CA, or if the CA is user-provided.</summary>
+    internal string? EntryForGeneratedCa(CaKind kind) =>
+        UserProvidedCaSecrets.ContainsKey(kind) ? null : RotationEntries.GetValueOrDefault(kind);
 }
 
 /// <summary>The nodes of one StatefulSet, whose certificates share one Secret. Immutable.</summary>

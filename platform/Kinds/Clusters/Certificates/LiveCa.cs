@@ -40,9 +40,8 @@ public sealed record LiveCa
     /// <summary>When a CA was last added to <see cref="Trust"/>.</summary>
     public DateTimeOffset TrustedSince { get; private init; }
 
-    public string? HandledRequests { get; private init; }
-
-    public bool HasHandled(string request) => CertificateAnnotations.IsHandled(HandledRequests, request);
+    /// <summary>The last rotation request for which a key was generated. It is written together with that key.</summary>
+    public string? HandledRequest { get; private init; }
 
     /// <summary>The resource version of the key Secret, or empty if the Secret does not exist.</summary>
     public string KeyVersion { get; private init; } = "";
@@ -100,7 +99,7 @@ public sealed record LiveCa
                 trustSecret is not null
                 && !FieldOwners.ManagersOf(trustSecret, $"data[{CertificateSecrets.CertificateFile}]").IsEmpty,
             TrustedSince = CertificateAnnotations.ReadTrustedSince(trustSecret),
-            HandledRequests = keySecret?.Annotation(CertificateAnnotations.HandledRequests),
+            HandledRequest = keySecret?.Annotation(CertificateAnnotations.HandledRequests),
             KeyVersion = keySecret?.ResourceVersion ?? "",
             TrustVersion = trustSecret?.ResourceVersion ?? "",
         };

@@ -5,6 +5,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Certificates;
@@ -98,6 +99,8 @@ internal sealed class CertificateFixture : IKafkaAdminProvider, ITlsProbe, IEven
             .AddSingleton<KubernetesEventRecorder>()
             .AddSingleton<WriteRecorder>()
             .AddSingleton<WorkerAssignment>()
+            .AddSingleton<OperationStore>()
+            .AddSingleton<OperationRecorder>()
             .AddSingleton(new WatchCaches(Api, null, Clock, new Random(1), NullLoggerFactory.Instance))
             .AddCertificates(new ConfigurationBuilder().Build().GetSection("Certificates"))
             .BuildServiceProvider();

@@ -183,7 +183,7 @@ public sealed class CertificateReconcilerTests : IDisposable
     }
 
     [Fact]
-    public async Task Rotation_requested_only_on_the_live_cluster_is_honored()
+    public async Task First_CA_handles_the_entry_that_the_live_cluster_already_has()
     {
         await _fixture.ApplyClusterAsync("""{"gitopskafka.io/rotate-ca": "cluster"}""");
         await _fixture.ReconcileAsync(_fixture.CreateWorker());
@@ -193,6 +193,20 @@ public sealed class CertificateReconcilerTests : IDisposable
             "cluster",
             (await _fixture.GetSecretAsync("orders-cluster-ca-key"))!.Annotation("gitopskafka.io/ca-rotated-for")
         );
+        Assert.Null((await _fixture.GetSecretAsync("orders-cluster-ca-key"))!.At("data", "next.key"));
+    }
+
+    [Fact]
+    public async Task Annotation_without_a_running_record_rotates_nothing()
+    {
+        await _fixture.ApplyClusterAsync();
+        await _fixture.ReconcileAsync(_fixture.CreateWorker());
+        var before = (await _fixture.GetSecretAsync("orders-cluster-ca-key"))!.ResourceVersion;
+
+        await _fixture.ApplyClusterAsync("""{"gitopskafka.io/rotate-ca": "cluster"}""");
+        await _fixture.ReconcileAsync(_fixture.CreateWorker());
+
+        Assert.Equal(before, (await _fixture.GetSecretAsync("orders-cluster-ca-key"))!.ResourceVersion);
     }
 
     [Fact]

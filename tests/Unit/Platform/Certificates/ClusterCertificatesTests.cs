@@ -208,7 +208,10 @@ public sealed class ClusterCertificatesTests
             [KeyValuePair.Create(CaKind.Cluster, "example-ca")],
             DesiredCertificatesOf(cluster).UserProvidedCaSecrets
         );
-        Assert.Equal([KeyValuePair.Create(CaKind.Clients, "clients:7")], DesiredCertificatesOf(cluster).Rotations);
+        Assert.Equal(
+            [KeyValuePair.Create(CaKind.Clients, "clients:7")],
+            DesiredCertificatesOf(cluster).RotationEntries
+        );
         Assert.Contains(CertificateSecrets.ObjectKeys(DesiredCertificatesOf(cluster)), key => key.Name == "example-ca");
     }
 
