@@ -53,6 +53,9 @@ public sealed record OperationRequest(
     /// <summary>The path of the field whose managers have made the request; null if the manifest has.</summary>
     public string? Path { get; init; }
 
+    /// <summary>The object that has <see cref="Path"/>, such as a pod; null if the resource has it.</summary>
+    public KubeObject? Holder { get; init; }
+
     /// <summary>Why the worker has made the request; null if it has not.</summary>
     public string? AutomaticReason { get; init; }
 

@@ -29,11 +29,12 @@ public sealed record RequestOrigin(string Cause, string? Commit, string? Request
     {
         if (request.AutomaticReason is { } reason)
             return Automatic(reason);
+        var holder = request.Holder ?? live;
         return request.Path is null && !UnmanagedResources.IsUnmanaged(live)
             ? new("commit", request.Type.FindCommit(live, observed), RequestedBy: null)
-            : new("kubectl", Commit: null, string.Join(", ", FieldOwners.ManagersOf(live, request.Path ?? "spec")))
+            : new("kubectl", Commit: null, string.Join(", ", FieldOwners.ManagersOf(holder, request.Path ?? "spec")))
             {
-                RequestedAt = request.Path is null ? null : FieldOwners.LastWriteTime(live, request.Path),
+                RequestedAt = request.Path is null ? null : FieldOwners.LastWriteTime(holder, request.Path),
             };
     }
 }
