@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rendering;
@@ -16,12 +17,24 @@ internal static class WorkerAnnotations
         CancellationToken cancellationToken
     ) => kubernetes.ApplyAsync(live.ToAnnotationPatch(name, value), ApplyOptions.WorkerPatch, cancellationToken);
 
-    /// <summary>Adds a pod to the next rolling restart, with all of its safety checks.</summary>
+    /// <summary>
+    /// Adds a pod to the next rolling restart, with all of its safety checks. The mark replaces the value of a user, who
+    /// could cancel that request.
+    /// </summary>
     /// <param name="reason">A phrase that follows "because of".</param>
-    public static Task RequestRestartAsync(
+    public static async Task RequestRestartAsync(
         this IKubernetesApi kubernetes,
         KubeObject pod,
         string reason,
         CancellationToken cancellationToken
-    ) => kubernetes.AnnotateAsync(pod, NodeAnnotations.RestartReason, reason, cancellationToken);
+    )
+    {
+        // A patch takes over a field only if it changes the value.
+        if (
+            pod.Annotation(NodeAnnotations.RestartReason) == reason
+            && PodRestartOperation.FindWorkerReason(pod) is null
+        )
+            await kubernetes.AnnotateAsync(pod, NodeAnnotations.RestartReason, value: null, cancellationToken);
+        await kubernetes.AnnotateAsync(pod, NodeAnnotations.RestartReason, reason, cancellationToken);
+    }
 }

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
 
@@ -33,7 +33,7 @@ internal sealed class CertificateRestartAnnotator(
         {
             if (
                 observed.Find(new ObjectKey(ResourceType.Pods, cluster.Namespace, name)) is not { } pod
-                || pod.Annotation(NodeAnnotations.RestartReason) is not null
+                || PodRestartOperation.FindWorkerReason(pod) is not null
             )
                 continue;
             await kubernetes.RequestRestartAsync(pod, Reason, cancellationToken);

@@ -1,8 +1,8 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rendering;
 
 namespace GitOpsKafka.Controllers.Clusters.Quorums;
 
@@ -18,7 +18,7 @@ internal sealed class BootstrapRestartStep(IKubernetesApi kubernetes) : ICluster
         var unmarked = effect
             .Pods.Where(effect.LackingControllers.Contains)
             .Select(name => run.Observed.Find(new ObjectKey(ResourceType.Pods, run.Cluster.Key.Namespace, name))!)
-            .Where(pod => !pod.IsTerminating && pod.Annotation(NodeAnnotations.RestartReason) is null)
+            .Where(pod => !pod.IsTerminating && PodRestartOperation.FindWorkerReason(pod) is null)
             .ToList();
         foreach (var pod in unmarked)
             await kubernetes.RequestRestartAsync(pod, QuorumBootstrap.RestartReason, cancellationToken);

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Nodes;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -24,6 +25,7 @@ internal sealed class RollingRestartStep(
     CatchUpReporter catchUpReporter,
     PauseGate pauses,
     IRestartGate passwords,
+    OperationRecorder records,
     TimeProvider time
 ) : IClusterStep
 {
@@ -86,7 +88,11 @@ internal sealed class RollingRestartStep(
         {
             Health = health,
             DecidedAt = decidedAt,
-            BeforeAsync = () => ReportRestartsAsync(run, restart, pods, cancellationToken),
+            BeforeAsync = async () =>
+            {
+                await StartRequestsAsync(pods, cancellationToken);
+                await ReportRestartsAsync(run, restart, pods, cancellationToken);
+            },
             OnDeleted = pod =>
             {
                 run.CompletedSteps.Add(DescribeRestart(run, restart, pod));
@@ -143,6 +149,16 @@ internal sealed class RollingRestartStep(
     {
         var observed = await observer.ObserveHealthAsync(run.Cluster, run.Observed, cancellationToken);
         return run.CatchUp.LimitCanaryWait(observed, run.ProgressTimeout / 2, time);
+    }
+
+    /// <summary>Marks the requests of users as running. A cancellation causes a conflict, and so a new plan.</summary>
+    private async Task StartRequestsAsync(ImmutableArray<PodView> pods, CancellationToken cancellationToken)
+    {
+        foreach (var pod in pods)
+        {
+            if (pod.RestartRecord is { IsWaiting: true } record)
+                await records.Track(record).MarkRunningAsync(state: null, cancellationToken);
+        }
     }
 
     /// <summary>

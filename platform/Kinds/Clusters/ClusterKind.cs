@@ -101,7 +101,7 @@ public sealed class ClusterKind
     ];
 
     public override ImmutableArray<OperationType> Operations { get; } =
-    [.. ClusterRequest.All, FinalizationOperation.Instance, CaRotationOperation.Instance];
+    [.. ClusterRequest.All, FinalizationOperation.Instance, CaRotationOperation.Instance, PodRestartOperation.Instance];
 
     /// <summary>The annotations that record progress, request an operation or name a CA.</summary>
     public override ImmutableArray<string> AllowedAnnotations { get; } =

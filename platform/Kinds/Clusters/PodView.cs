@@ -2,10 +2,12 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
@@ -72,8 +74,11 @@ public sealed record PodView(
     /// <summary>Whether the node reads <see cref="Rack"/>. A pod from before the cluster had racks does not.</summary>
     internal bool UsesRack { get; private init; }
 
-    /// <inheritdoc cref="NodeAnnotations.RestartReason"/>
+    /// <summary>The reason of the worker's mark on the pod, or of <see cref="RestartRecord"/>; null for neither.</summary>
     public string? RestartFor { get; init; }
+
+    /// <summary>The record of a user's request for a restart. Null if the worker's mark restarts the pod anyway.</summary>
+    public KafkaOperation? RestartRecord { get; private init; }
 
     /// <summary>
     /// The one-line reason why the node is down; null if it is running or starting. See <see cref="KafkaPodState"/>.
@@ -207,6 +212,8 @@ public sealed record PodView(
     private static PodView OfPod(KubeObject pod, ObservedState observed)
     {
         var view = (PodView)(pod.Parsed ??= Read(pod));
+        if (view.RestartFor is null && PodRestartOperation.Instance.FindPending(pod.Uid, observed) is { } record)
+            view = view with { RestartFor = record.Spec.Request, RestartRecord = record };
         if (view.NodeName is not null)
             return view;
         var cluster = new ObjectKey(ResourceKinds.Clusters, pod.Key.Namespace, pod.Label(MetadataKeys.Cluster) ?? "");
@@ -257,7 +264,7 @@ public sealed record PodView(
             UsesAdvertised =
                 VariableOf(pod, "FACTS")?.Contains(NodeRuntimeAnnotations.AdvertisedFile, StringComparison.Ordinal)
                 == true,
-            RestartFor = pod.Annotation(NodeAnnotations.RestartReason),
+            RestartFor = PodRestartOperation.FindWorkerReason(pod),
             FailureReason = KafkaPodState.FailureReasonOf(pod),
             IsStarting = KafkaPodState.IsStarting(pod),
             IsMachineNotReady = PodProblems.IsMachineNotReady(pod),

@@ -91,6 +91,14 @@ public static class FieldOwners
     internal static bool IsKeyAppliedByUs(KubeObject live, string path) =>
         ManagedFields.AppliedByUs(live).Any(entry => OwnedPaths.Of(entry, live.Key.Type).Contains(path));
 
+    /// <summary>Returns whether a field manager that <see cref="MetadataKeys.IsAutomated"/> owns one key of a map.</summary>
+    internal static bool IsKeyAutomated(KubeObject live, string path) =>
+        ManagedFields
+            .Of(live)
+            .Any(entry =>
+                MetadataKeys.IsAutomated(entry.Text("manager")) && OwnedPaths.Of(entry, live.Key.Type).Contains(path)
+            );
+
     /// <summary>Returns whether a field manager other than GitOpsKafka owns a part of the spec.</summary>
     internal static bool IsSpecShared(KubeObject live)
     {

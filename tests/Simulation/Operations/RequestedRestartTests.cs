@@ -1,12 +1,18 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
 public sealed class RequestedRestartTests
 {
+    private const string Storage = "storage: {volumes: [{id: 0, size: 10Gi}]}";
+    private const string Spec = $"controllers: {{replicas: 1, {Storage}}}, brokers: {{replicas: 3, {Storage}}}";
+
     [Theory]
     [SoakData("brokers-0")]
     [InlineData("brokers-0 brokers-1 brokers-2")]
@@ -36,4 +42,68 @@ public sealed class RequestedRestartTests
             List<string> RequestIds() =>
                 [.. cluster.Platform.Events.OfType<PlatformEvent.ChangeRequested>().Select(change => change.ChangeId)];
         });
+
+    [Fact]
+    public void Request_for_all_pods_is_one_rolling_restart_that_begins_with_the_controller() =>
+        OperatedCluster.Run(Spec, async cluster =>
+        {
+            var earlier = cluster.Platform.Events.OfType<PlatformEvent.ChangeRequested>().Count();
+            foreach (var name in new[] { "brokers-0", "brokers-1", "brokers-2", "controllers-0" })
+                await AnnotateAsync(cluster, cluster.Pod(name)!, NodeAnnotations.RestartReason, "fix");
+
+            await cluster.WaitUntilAsync(() =>
+                RecordsOf(cluster).Count(record => record.Status.Phase == OperationPhase.Succeeded) == 4
+            );
+            await cluster.AssertConvergesAsync();
+
+            Assert.Single(cluster.Platform.Events.OfType<PlatformEvent.ChangeRequested>().Skip(earlier));
+            var restarts = cluster.Steps.Where(step => step.Contains("because of fix", StringComparison.Ordinal));
+            Assert.StartsWith("restart orders-controllers-0 ", restarts.First(), StringComparison.Ordinal);
+            Assert.All(RecordsOf(cluster), record => Assert.Equal("kubectl-annotate", record.Spec.RequestedBy));
+        });
+
+    [Theory]
+    [InlineData(OperationPhase.Canceled)]
+    [InlineData(OperationPhase.Withdrawn)]
+    public void Request_that_ends_while_it_waits_restarts_nothing(OperationPhase result) =>
+        OperatedCluster.Run(Spec, async cluster =>
+        {
+            var pod = cluster.Pod("brokers-0")!;
+            await cluster.AnnotateAsync(MetadataKeys.Paused, "true");
+            await AnnotateAsync(cluster, pod, NodeAnnotations.RestartReason, "fix");
+            await cluster.WaitAsync(minutes: 1);
+            var waiting = Assert.Single(RecordsOf(cluster));
+
+            if (result == OperationPhase.Canceled)
+                await AnnotateAsync(cluster, waiting.Live!, KafkaOperation.CancelAnnotation, "true");
+            else
+                await AnnotateAsync(cluster, pod, NodeAnnotations.RestartReason, value: null);
+            await cluster.AnnotateAsync(MetadataKeys.Paused, "false");
+            await cluster.WaitAsync(minutes: 2);
+            await cluster.AssertConvergesAsync();
+
+            Assert.Equal(result, Assert.Single(RecordsOf(cluster)).Status.Phase);
+            Assert.Equal(pod.Uid, cluster.Pod("brokers-0")!.Uid);
+        });
+
+    [Fact]
+    public void Mark_of_the_worker_restarts_a_pod_without_a_record() => OperatedCluster.Run(Spec, async cluster =>
+        {
+            var pod = cluster.Pod("brokers-0")!;
+            var patch = pod.ToAnnotationPatch(NodeAnnotations.RestartReason, "fix");
+            await cluster.Kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, default);
+
+            await cluster.WaitUntilAsync(() => cluster.Pod("brokers-0")?.Uid != pod.Uid);
+
+            Assert.Empty(RecordsOf(cluster));
+        });
+
+    private static IEnumerable<KafkaOperation> RecordsOf(OperatedCluster cluster) =>
+        cluster.All(ResourceType.KafkaOperations).Select(KafkaOperation.Read).OfType<KafkaOperation>();
+
+    private static async Task AnnotateAsync(OperatedCluster cluster, KubeObject live, string name, string? value)
+    {
+        var options = new ApplyOptions("kubectl-annotate") { IsMergePatch = true };
+        await cluster.Kubernetes.ApplyAsync(live.ToAnnotationPatch(name, value), options, default);
+    }
 }

@@ -77,8 +77,8 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/restart-for",
             "Kafka pod, KafkaConnector, KafkaMirror",
-            "Requests one restart. The value is the reason. For a connector or a mirror, each value "
-                + "[runs once](../guides/operations.md#repeated-requests).",
+            "Requests one restart. The value is the reason. Each value "
+                + "[runs once](../guides/operations.md#repeated-requests) for a pod, a connector or a mirror.",
         ],
         [
             "gitopskafka.io/rotate",

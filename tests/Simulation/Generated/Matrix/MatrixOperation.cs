@@ -28,6 +28,9 @@ internal sealed record MatrixOperation(
     /// <summary>The annotation and the value with which a user requests the operation.</summary>
     public (string Name, string Value)? Request { get; init; }
 
+    /// <summary>The pod that gets the annotation of <see cref="Request"/>; null if the resource gets it.</summary>
+    public string? AnnotatedPod { get; init; }
+
     public Func<OperatedCluster, Task> PrepareAsync { get; init; } = _ => Task.CompletedTask;
 
     /// <summary>Causes an automatic request, or a reason to wait.</summary>
@@ -58,6 +61,7 @@ internal sealed record MatrixOperation(
                 or "replacement"
                 or "volume-growth"
                 or "remount"
+                or "pod-restart"
                 or "group-reset"
                 or "connector-offsets"
                 or "delayed-deletion";

@@ -100,7 +100,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
 
         operation.Provoke?.Invoke(cluster);
         if (operation.Request is var (name, value))
-            await cluster.Platform.CauseAsync(new Incident.ResourceAnnotated(operation.Resource, name, value));
+            await RequestAsync(name, value);
         if (operation.After is { } files)
             await PushAsync(files);
         await WaitForResultsAsync();
@@ -117,6 +117,16 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
 
     private Task<string> PushAsync(ImmutableSortedDictionary<string, string> files) =>
         cluster.Platform.PushAsync(new HistoryStep("Edit", files));
+
+    /// <param name="value">Null to remove the annotation.</param>
+    private async Task RequestAsync(string name, string? value)
+    {
+        var options = new ApplyOptions("kubectl-annotate") { IsMergePatch = true };
+        if (operation.AnnotatedPod is null)
+            await cluster.Platform.CauseAsync(new Incident.ResourceAnnotated(operation.Resource, name, value));
+        else if (cluster.Pod(operation.AnnotatedPod) is { } pod)
+            await cluster.Kubernetes.ApplyAsync(pod.ToAnnotationPatch(name, value), options, default);
+    }
 
     private async Task WaitForResultsAsync()
     {
@@ -199,7 +209,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
                 // A replacement completes once it has begun.
                 var hasBegun = operation.Type == "replacement" && Records.Any(record => PhaseOf(record) != "Waiting");
                 _wasWithdrawnInTime = operation.IsAtomic && EffectCount == 0 && !hasBegun;
-                await cluster.Platform.CauseAsync(new Incident.ResourceAnnotated(operation.Resource, name, null));
+                await RequestAsync(name, value: null);
                 break;
             case Disturbance.Revert or Disturbance.SuspendedRevert:
                 _revertedAt = _faults.Now;

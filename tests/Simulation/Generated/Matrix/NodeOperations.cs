@@ -44,14 +44,19 @@ internal static class NodeOperations
             {
                 Provoke = Fill,
             },
-            Of("remount", $"{Controllers}, {Three}, selfHealing: {{replaceAfter: 2m}}", "delete Pod", cluster =>
-                cluster.Platform.Writes.Any(write =>
-                    write is { Verb: "delete", HadEffect: true }
-                    && write.Target.EndsWith("/orders-brokers-1", StringComparison.Ordinal)
-                )
+            Of(
+                "remount",
+                $"{Controllers}, {Three}, selfHealing: {{replaceAfter: 2m}}",
+                "delete Pod",
+                HasRestartedBroker
             ) with
             {
                 Provoke = FailMount,
+            },
+            Of("pod-restart", $"{Controllers}, {Three}", "delete Pod", HasRestartedBroker) with
+            {
+                Request = ("gitopskafka.io/restart-for", "a look at the heap"),
+                AnnotatedPod = "brokers-1",
             },
             Of("scaling", Four, "reassign KafkaCluster", cluster =>
                 cluster.Pod("brokers-3") is null && !cluster.Kafka.TopicsOn(3).Any()
@@ -127,6 +132,12 @@ internal static class NodeOperations
             .Find(ResourceType.PersistentVolumeClaims, Pvc)
             ?.At("spec", "resources", "requests", "storage")
             ?.GetString();
+
+    private static bool HasRestartedBroker(OperatedCluster cluster) =>
+        cluster.Platform.Writes.Any(write =>
+            write is { Verb: "delete", HadEffect: true }
+            && write.Target.EndsWith("/orders-brokers-1", StringComparison.Ordinal)
+        );
 
     private static bool MountsFirstBrokerVolume(KubeObject pod) =>
         pod.At("spec", "volumes").ToString()!.Contains("data-0-orders-brokers", StringComparison.Ordinal);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -43,6 +44,26 @@ public sealed class CertificateRestartAnnotatorTests
         Assert.Equal("the certificate it was started with", annotated.Annotation("gitopskafka.io/restart-for"));
         Assert.Equal("zone-1", annotated.Annotation("gitopskafka.io/rack"));
         Assert.Equal(annotated.ResourceVersion, (await GetPodAsync()).ResourceVersion);
+    }
+
+    [Theory]
+    [InlineData("a look at the heap")]
+    [InlineData(CertificateRestartAnnotator.Reason)]
+    public async Task Mark_replaces_the_value_of_a_user(string value)
+    {
+        var pod = JsonElement.Parse(
+            $$"""
+            {"apiVersion": "v1", "kind": "Pod",
+             "metadata": {"name": "orders-brokers-0", "namespace": "streaming", "annotations": {"gitopskafka.io/restart-for": "{{value}}"} },
+             "spec": {"containers": [{"name": "kafka", "image": "apache/kafka:4.3.1"}] } }
+            """
+        );
+        await _api.ApplyAsync(KubeObject.Of(ResourceType.Pods, pod), new ApplyOptions("kubectl"), default);
+        Assert.Null(PodRestartOperation.FindWorkerReason(await GetPodAsync()));
+
+        await AnnotateAsync("orders-brokers-0");
+
+        Assert.Equal(CertificateRestartAnnotator.Reason, PodRestartOperation.FindWorkerReason(await GetPodAsync()));
     }
 
     private async Task AnnotateAsync(params ImmutableArray<string> pods)

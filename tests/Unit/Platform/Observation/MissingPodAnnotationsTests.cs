@@ -147,7 +147,23 @@ public sealed class MissingPodAnnotationsTests
     }
 
     [Fact]
-    public void Pod_with_the_restart_annotation_restarts_with_its_value_as_the_reason()
+    public void Pod_that_the_worker_has_marked_restarts_with_the_value_as_the_reason()
+    {
+        var cluster = World.Cluster();
+        var world = new World()
+            .HasInGit(cluster)
+            .Has(cluster)
+            .HasNodesOf(cluster)
+            .MarkForRestart("orders-brokers-1", "the certificate it was started with");
+
+        var restart = Assert.Single(Assert.Single(world.Plan().Changes).Effects.OfType<ClusterEffect.RestartNodes>());
+
+        Assert.Equal("orders-brokers-1", Assert.Single(restart.Pods));
+        Assert.Equal("the certificate it was started with", Assert.Single(restart.Reasons));
+    }
+
+    [Fact]
+    public void Restart_annotation_of_a_user_plans_nothing_without_its_record()
     {
         var cluster = World.Cluster();
         var world = new World()
@@ -161,10 +177,7 @@ public sealed class MissingPodAnnotationsTests
                 "the certificate it was started with"
             );
 
-        var restart = Assert.Single(Assert.Single(world.Plan().Changes).Effects.OfType<ClusterEffect.RestartNodes>());
-
-        Assert.Equal("orders-brokers-1", Assert.Single(restart.Pods));
-        Assert.Equal("the certificate it was started with", Assert.Single(restart.Reasons));
+        Assert.Empty(world.Plan().Changes);
     }
 
     [Fact]

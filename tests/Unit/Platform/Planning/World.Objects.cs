@@ -42,6 +42,20 @@ internal sealed partial class World
         return this;
     }
 
+    /// <summary>Marks a pod for a restart, as the worker does.</summary>
+    public World MarkForRestart(string pod, string reason) =>
+        Annotate(ResourceType.Pods, pod, "gitopskafka.io/restart-for", reason)
+            .Edit(
+                key => key.Type == ResourceType.Pods && key.Name == pod,
+                json =>
+                    json["metadata"]!["managedFields"] = JsonNode.Parse(
+                        """
+                        [{"manager": "gitopskafka-worker", "operation": "Update",
+                          "fieldsV1": {"f:metadata": {"f:annotations": {"f:gitopskafka.io/restart-for": {}}}}}]
+                        """
+                    )
+            );
+
     public World Annotate(ResourceType type, string name, string annotation, string value)
     {
         var (key, live) = _objects.Single(entry => entry.Key.Type == type && entry.Key.Name == name);

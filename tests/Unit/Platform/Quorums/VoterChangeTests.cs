@@ -48,8 +48,8 @@ public sealed class VoterChangeTests
     )
     {
         var world = WithLiveCluster(controllers, [.. Enumerable.Range(1000, controllers)])
-            .Annotate(ResourceType.Pods, "orders-controllers-1", "gitopskafka.io/restart-for", reason)
-            .Annotate(ResourceType.Pods, "orders-brokers-0", "gitopskafka.io/restart-for", reason);
+            .MarkForRestart("orders-controllers-1", reason)
+            .MarkForRestart("orders-brokers-0", reason);
 
         var restart = Assert.Single(Assert.Single(world.Plan().Changes).Effects.OfType<ClusterEffect.RestartNodes>());
 
