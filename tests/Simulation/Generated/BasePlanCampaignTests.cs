@@ -2,6 +2,7 @@ using GitOpsKafka.Cli.Plans;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Tests.Support.Generated;
 using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Chains;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 using GitOpsKafka.Tests.Support.Generated.Platform;
 using Xunit.Abstractions;
@@ -99,7 +100,11 @@ public sealed class BasePlanCampaignTests(ITestOutputHelper output)
         if (CampaignSettings.Names is { } names)
             return FieldHistories.All().Where(history => names.IsMatch(history.Name));
         if (FullCount is null)
-            return EditChain.All.DistinctBy(chain => chain.Subject.Kind).Take(2).Select(chain => chain.Build());
+            return ChainGenerator
+                .ForEachSubject()
+                .DistinctBy(chain => chain.Name.Split('/')[0])
+                .Take(2)
+                .Select(chain => chain.Build());
         var all = FieldHistories.All().ToArray();
         new Random(CampaignSettings.Seeds?[0] ?? 1).Shuffle(all);
         return all.DistinctBy(history => history.Name.Split('/')[0]).Union(all);

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Tests.Support.Generated.Model;
-using GitOpsKafka.Tests.Support.Generated.Model.Fields;
+using GitOpsKafka.Tests.Support.Generated.Model.Chains;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;
@@ -16,16 +16,15 @@ public sealed class EditChainCampaignTests(ITestOutputHelper output)
     public void Edits_that_build_on_each_other_satisfy_the_oracles(string part) =>
         new CampaignRunner(nameof(EditChainCampaignTests), output).Run(
             part,
-            EditChain.All.Select(chain => new CampaignCase(chain.Name, () => Run(chain))
-            {
-                IsSample = chain.Name == Sample,
-            })
+            ChainGenerator
+                .ForEachSubject()
+                .Select(chain => new CampaignCase(chain.Name, () => Run(chain)) { IsSample = chain.Name == Sample })
         );
 
-    private static ImmutableArray<Failure> Run(EditChain chain)
+    private static ImmutableArray<Failure> Run(ChainRecipe chain)
     {
         var history = chain.Build();
-        Assert.True(history.Steps.Length > 1, $"No edit of {chain.Subject} is valid.");
+        Assert.True(history.Steps.Length > 1, $"No edit of {chain.Name} is valid.");
         return SimulatedHistories.Run(history).Failures;
     }
 }

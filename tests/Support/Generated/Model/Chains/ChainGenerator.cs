@@ -1,4 +1,7 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Generated.Model.Chains.Moves;
+using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model.Chains;
 
@@ -9,6 +12,8 @@ internal static class ChainGenerator
 {
     private const int MaxAttempts = 200;
     private const int AttemptsPerMove = 12;
+    private const int ChainsPerSubject = 2;
+    private const int MovesPerSubjectChain = 6;
 
     private static readonly ImmutableArray<Move> WeightedMoves =
     [
@@ -20,8 +25,7 @@ internal static class ChainGenerator
 
     public static ChainRecipe Compose(int seed, ChainScope scope = ChainScope.Simulator)
     {
-        // Consecutive seeds give related first numbers, so the seed is scrambled.
-        var dice = new Dice(unchecked(seed * seed * 7919) ^ seed);
+        var dice = DiceOf(seed);
         var recipe = new ChainRecipe($"chain-{seed}", scope, ChainPlatforms.Pick(dice, scope));
         var steps = scope == ChainScope.Simulator ? dice.Between(4, 9) : dice.Between(3, 5);
         var chain = recipe.Install();
@@ -51,6 +55,31 @@ internal static class ChainGenerator
         where (platform.Name == "replicated") == move.Name.StartsWith("lose-", StringComparison.Ordinal)
         from recipe in RecipesOf(move, platform.Name, platform.Tree).DistinctBy(recipe => recipe.Name)
         select recipe.Build();
+
+    /// <summary>
+    /// Returns chains that only edit fields of one resource, such as <c>KafkaTopic/single-node/3</c>. Every subject of
+    /// every baseline has such chains, so a new kind needs only a baseline.
+    /// </summary>
+    public static IEnumerable<ChainRecipe> ForEachSubject() =>
+        Baselines
+            .All.SelectMany(baseline =>
+                baseline.Subjects.SelectMany(subject => Enumerable.Repeat((baseline, subject), ChainsPerSubject))
+            )
+            .Select((start, index) => ComposeEdits(start.baseline, start.subject, index + 1));
+
+    /// <summary>Scrambles the seed, because consecutive seeds give related first numbers.</summary>
+    private static Dice DiceOf(int seed) => new(unchecked(seed * seed * 7919) ^ seed);
+
+    private static ChainRecipe ComposeEdits(Baseline baseline, ResourceKey subject, int seed)
+    {
+        var edit = new Move("edit-subject", 1, (chain, dice) => EditMoves.EditSubject(chain, subject, dice));
+        var random = DiceOf(seed).Random;
+        var name = $"{subject.Kind}/{baseline.Name}/{seed}";
+        return new ChainRecipe(name, ChainScope.Simulator, ChainPlatforms.Of(baseline))
+        {
+            Moves = [.. Enumerable.Range(0, MovesPerSubjectChain).Select(_ => (edit, random.Next()))],
+        };
+    }
 
     private static IEnumerable<ChainRecipe> RecipesOf(Move move, string name, WorkTree platform)
     {

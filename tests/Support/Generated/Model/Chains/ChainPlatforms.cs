@@ -34,6 +34,13 @@ internal static class ChainPlatforms
         return tree;
     }
 
+    /// <summary>Returns one baseline with all its files.</summary>
+    public static WorkTree Of(Baseline baseline)
+    {
+        var others = baseline.Manifests.ToFiles().Where(file => !file.Key.EndsWith(".yaml", StringComparison.Ordinal));
+        return Combine(baseline.Name) with { OtherFiles = others.ToImmutableDictionary() };
+    }
+
     private static WorkTree PickExternal(Dice dice, ChainScope scope)
     {
         List<string> names = [dice.OneOf("external-manage", "external-manage", "external-observe", "external-drifted")];

@@ -8,15 +8,27 @@ namespace GitOpsKafka.Tests.Support.Generated.Model.Chains;
 /// <summary>The manifests of a repository at one moment, and the files that they are in. Immutable.</summary>
 internal sealed record WorkTree(ImmutableList<Manifest> Manifests)
 {
+    /// <summary>The content of each file that is not a manifest, such as a schema, by its path.</summary>
+    public ImmutableDictionary<string, string> OtherFiles { get; init; } = ImmutableDictionary<string, string>.Empty;
+
     public Manifest? Find(string? id) => Manifests.Find(manifest => manifest.Id == id);
 
     public Manifest? Find(ResourceKey? key) => Manifests.Find(manifest => manifest.Key == key);
 
     /// <summary>Adds a manifest, or replaces the manifest that has its ID.</summary>
     public WorkTree With(Manifest manifest) =>
-        new(Find(manifest.Id) is { } previous ? Manifests.Replace(previous, manifest) : Manifests.Add(manifest));
+        this with
+        {
+            Manifests = Find(manifest.Id) is { } previous
+                ? Manifests.Replace(previous, manifest)
+                : Manifests.Add(manifest),
+        };
 
-    public WorkTree Without(Manifest manifest) => new(Manifests.RemoveAll(other => other.Id == manifest.Id));
+    public WorkTree Without(Manifest manifest) =>
+        this with
+        {
+            Manifests = Manifests.RemoveAll(other => other.Id == manifest.Id),
+        };
 
     public IEnumerable<Manifest> ChildrenOf(Manifest parent) => Manifests.Where(child => child.Parent == parent.Key);
 
@@ -66,8 +78,11 @@ internal sealed record WorkTree(ImmutableList<Manifest> Manifests)
 
     public bool HasUniqueKeys() => Manifests.DistinctBy(manifest => manifest.Key).Count() == Manifests.Count;
 
-    public ManifestSet ToSet() =>
-        Manifests.Aggregate(ManifestSet.Empty, (set, manifest) => set.With(manifest.ToNode()));
+    public ManifestSet ToSet()
+    {
+        var others = OtherFiles.Aggregate(ManifestSet.Empty, (set, file) => set.WithFile(file.Key, file.Value));
+        return Manifests.Aggregate(others, (set, manifest) => set.With(manifest.ToNode()));
+    }
 
     public ImmutableSortedDictionary<string, string> ToFiles() =>
         Manifests
@@ -76,5 +91,6 @@ internal sealed record WorkTree(ImmutableList<Manifest> Manifests)
                 file => file.Key,
                 file => YamlText.WriteAll(file.Select(manifest => manifest.Json)),
                 StringComparer.Ordinal
-            );
+            )
+            .AddRange(OtherFiles);
 }

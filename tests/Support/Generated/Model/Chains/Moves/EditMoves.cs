@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
@@ -32,6 +33,15 @@ internal static class EditMoves
         return ReferenceEquals(edited, chain) ? null : edited;
     }
 
+    /// <summary>Edits one to three fields of one resource, including those in <see cref="ExcludedPaths"/>.</summary>
+    public static Chain? EditSubject(Chain chain, ResourceKey subject, Dice dice)
+    {
+        var edited = chain;
+        for (var fields = dice.OneOf(1, 1, 2, 3); fields > 0; fields--)
+            edited = EditField(edited, edited.Draft.Find(subject)!, dice, _ => true) ?? edited;
+        return ReferenceEquals(edited, chain) ? null : edited;
+    }
+
     /// <summary>Edits a delay, a policy or a protection, which changes what later removals do.</summary>
     public static Chain? EditDeletionFields(Chain chain, Dice dice) =>
         Edit(chain, chain.Pick(dice, _ => true)!, dice, "spec.deletion");
@@ -63,11 +73,14 @@ internal static class EditMoves
     }
 
     /// <summary>Edits one field whose path has the prefix, or returns null if no such edit is valid.</summary>
-    public static Chain? Edit(Chain chain, Manifest target, Dice dice, string prefix = "spec.")
-    {
-        var proposed = FieldEditor.Propose(chain.Draft.ToSet(), target.Key, dice.Random, field =>
+    public static Chain? Edit(Chain chain, Manifest target, Dice dice, string prefix = "spec.") =>
+        EditField(chain, target, dice, field =>
             HasPrefix(field.Path, prefix) && !ExcludedPaths.Any(excluded => HasPrefix(field.Path, excluded))
         );
+
+    private static Chain? EditField(Chain chain, Manifest target, Dice dice, Func<SpecField, bool> filter)
+    {
+        var proposed = FieldEditor.Propose(chain.Draft.ToSet(), target.Key, dice.Random, filter);
         if (proposed is null)
             return null;
         var edit = proposed.Edit;
