@@ -55,7 +55,7 @@ public sealed class SimulatedCanaryTests
     public void Drained_broker_stays_empty_until_a_rebalance_fills_it() => Run(Cluster(brokers: 4), async platform =>
         {
             var config = ImmutableSortedDictionary<string, string>.Empty;
-            platform.Others = platform.Others.With(new TopicManifest("bills", Orders.Name, 4, 2, config, false));
+            platform.Others = platform.Others.With(new TopicManifest("bills", Orders.Name, 4, 2, config));
             await platform.ApplyAsync(Cluster(brokers: 4));
 
             await AnnotateAsync(platform, MetadataKeys.Rebalance, "drain=3");

@@ -35,6 +35,19 @@ public sealed class ChainGeneratorTests
         );
     }
 
+    /// <summary>The generator drops a move whose result is invalid, so a broken move would vanish unnoticed.</summary>
+    [Fact]
+    [Trait("Category", "Soak")]
+    public void Every_move_of_overlapping_commits_occurs()
+    {
+        var played = Enumerable
+            .Range(1, 500)
+            .SelectMany(seed => ChainGenerator.ComposeOverlapping(seed).Moves)
+            .Select(entry => entry.Move.Name);
+
+        Assert.Empty(Move.Overlapping.Select(move => move.Name).Except(played));
+    }
+
     [Fact]
     public void Minimizer_keeps_only_the_moves_that_the_failure_needs()
     {

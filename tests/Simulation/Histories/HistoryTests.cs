@@ -43,10 +43,6 @@ public sealed class HistoryTests(ITestOutputHelper output)
         );
     }
 
-    /// <summary>In this history, a broker stops while a new <c>min.insync.replicas</c> waits for its confirmation.</summary>
-    [Fact]
-    public void Wait_for_a_confirmation_leaves_no_partition_without_a_leader() => Assert.Null(History.Run(153).Failure);
-
     [Fact]
     public void Same_seed_produces_the_same_history()
     {

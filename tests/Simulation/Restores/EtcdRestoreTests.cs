@@ -14,7 +14,7 @@ public sealed class EtcdRestoreTests
     >(StringComparer.Ordinal);
 
     private static readonly ClusterManifest Cluster = new("orders", Controllers: 3, Brokers: 4, "4.2.1", NoConfig);
-    private static readonly TopicManifest Topic = new("payments", "orders", 6, 3, NoConfig, IsProtected: false);
+    private static readonly TopicManifest Topic = new("payments", "orders", 6, 3, NoConfig);
     private static readonly PlatformManifests Initial = PlatformManifests
         .Empty.With(Cluster)
         .With(Topic)

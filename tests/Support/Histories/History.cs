@@ -1,4 +1,7 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Chains;
 using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Support.Histories;
@@ -19,19 +22,20 @@ internal sealed class History
 
     private readonly Random _random;
     private readonly SimulationEnvironment _environment;
-    private readonly CommitGenerator _commits;
+    private readonly ImmutableArray<HistoryStep> _steps;
     private readonly ManualChangeGenerator _manualChanges;
     private readonly SimulatedProcesses _processes;
     private readonly ProcessSupervisor _worker;
     private readonly ProcessSupervisor _reconciler;
     private readonly FaultScheduler _faults;
+    private int _commitCount;
 
     private History(int seed, InjectedBug bug)
     {
         // Scramble the seed, because adjacent seeds would produce similar random sequences.
         _random = new Random(unchecked((int)(seed * 2654435761L)));
         _environment = new SimulationEnvironment(SimulationEnvironment.ForkRandom(_random));
-        _commits = new CommitGenerator(SimulationEnvironment.ForkRandom(_random));
+        _steps = ChainGenerator.ComposeOverlapping(seed).Build().Steps;
         _manualChanges = new ManualChangeGenerator(_environment, SimulationEnvironment.ForkRandom(_random));
         _processes = new SimulatedProcesses(_environment, SimulationEnvironment.ForkRandom(_random), bug);
         _worker = new ProcessSupervisor(
@@ -78,7 +82,8 @@ internal sealed class History
     private async Task<string?> RunAsync()
     {
         using var shutdown = new CancellationTokenSource();
-        Push(_commits.First());
+        var steps = new Queue<HistoryStep>(_steps);
+        Push(steps.Dequeue());
         Task[] running =
         [
             _environment.Nodes.RunAsync(shutdown.Token),
@@ -87,12 +92,12 @@ internal sealed class History
         ];
         _faults.Start();
         await Task.WhenAll(
-            RepeatAsync(_random.Next(2, 9), 200, PushNextAsync),
+            RepeatAsync(steps.Count, 200, () => PushNextAsync(steps.Dequeue())),
             RepeatAsync(_random.Next(6), 300, _manualChanges.ApplyRandomChangeAsync),
             RepeatAsync(_random.Next(6), 300, _faults.RunRandomIncidentAsync)
         );
         _faults.Stop();
-        Push(_commits.Last());
+        Push(_steps[^1] with { Description = "last" });
         var failure = await VerifyConvergenceAsync();
         shutdown.Cancel();
         await Task.WhenAll(running);
@@ -126,17 +131,24 @@ internal sealed class History
             _environment.Recorder.Counts.GetValueOrDefault($"event change.{eventName}.v1")
         );
 
-    private Task PushNextAsync()
+    private Task PushNextAsync(HistoryStep step)
     {
-        Push(_commits.Next());
+        // A force push replaces up to four commits, so a newer head can have fewer ancestors.
+        if (_random.Next(16) == 0)
+        {
+            _commitCount = Math.Max(0, _commitCount - _random.Next(1, 5));
+            step = step with { Description = $"with force: {step.Description}" };
+        }
+
+        Push(step);
         return Task.CompletedTask;
     }
 
-    private void Push(Push push)
+    private void Push(HistoryStep step)
     {
-        _environment.Trace.Add($"push {push.Message}");
+        _environment.Trace.Add($"push {step.Description}");
         _environment.Recorder.Increment("commits");
-        _environment.Repository.Push(push);
+        _environment.Repository.Push(new Push(step.Description, step.Files, ++_commitCount));
         if (_random.Next(3) > 0)
             _processes.Hook?.Signal();
     }

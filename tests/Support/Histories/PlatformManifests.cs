@@ -66,11 +66,6 @@ internal sealed record ClusterManifest(
     public int VolumeSizeGi { get; init; } = 10;
 
     /// <summary>
-    /// Whether upgrades need manual finalization. No history approves it, so the version can be downgraded again.
-    /// </summary>
-    public bool IsFinalizedManually { get; init; }
-
-    /// <summary>
     /// YAML lines that are appended after the brokers section. They add fields to that section or to the spec.
     /// </summary>
     public string ExtraYaml { get; init; } = "";
@@ -82,8 +77,6 @@ internal sealed record ClusterManifest(
     {
         var yaml = PlatformManifests.Header("KafkaCluster", Name).Append($"  version: {Version}\n{Security}");
         yaml.Append("  allowDataLoss: true\n");
-        if (IsFinalizedManually)
-            yaml.Append("  upgrade:\n    finalize: Manual\n");
         if (Controllers > 0)
             AppendRole(yaml, "controllers", Controllers, 10);
         AppendRole(yaml, "brokers", Brokers, VolumeSizeGi);
@@ -104,8 +97,7 @@ internal sealed record TopicManifest(
     string Cluster,
     int Partitions,
     int Replicas,
-    ImmutableSortedDictionary<string, string> Config,
-    bool IsProtected
+    ImmutableSortedDictionary<string, string> Config
 )
 {
     public string ToYaml()
@@ -116,8 +108,6 @@ internal sealed record TopicManifest(
                 $"  clusterRef:\n    name: {Cluster}\n  partitions: {Partitions}\n  replicationFactor: {Replicas}\n"
             );
         PlatformManifests.AppendConfig(yaml, Config);
-        if (IsProtected)
-            yaml.Append("  deletionProtection: true\n");
         return yaml.ToString();
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model.Chains;
@@ -28,6 +29,12 @@ internal sealed record Chain(ChainScope Scope, WorkTree Draft)
 
     private ImmutableArray<Incident> Incidents { get; init; } = [];
 
+    /// <summary>The index of the oldest commit to which a revert may return.</summary>
+    private int RevertLimit { get; init; }
+
+    /// <summary>The number of commits that a revert may undo.</summary>
+    public int RevertibleCommits => Math.Max(0, Commits.Count - 1 - RevertLimit);
+
     /// <summary>The resources that an earlier commit had and the last commit lacks. They may still exist.</summary>
     public IEnumerable<Manifest> Predecessors =>
         Commits
@@ -52,6 +59,10 @@ internal sealed record Chain(ChainScope Scope, WorkTree Draft)
         return dice.Pick(preferred.IsEmpty ? candidates : preferred, manifest => manifest.Id);
     }
 
+    /// <summary>Returns the newest committed manifest of a resource, or null if no commit has had it.</summary>
+    public Manifest? FindLastCommitted(ResourceKey key) =>
+        Commits.Select(commit => commit.Find(key)).LastOrDefault(manifest => manifest is not null);
+
     /// <summary>Adds a line to the description of the next commit.</summary>
     public Chain Note(string note, Manifest? target = null) =>
         this with
@@ -65,6 +76,12 @@ internal sealed record Chain(ChainScope Scope, WorkTree Draft)
         {
             Draft = draft,
         };
+
+    /// <summary>Adds a manifest to the draft, or replaces the manifest that has its ID.</summary>
+    public Chain Change(Manifest edited, string note) => Change(Draft.With(edited), note, edited);
+
+    /// <summary>Keeps later reverts from undoing the draft, because Kafka or Kubernetes could not follow.</summary>
+    public Chain ForbidRevert() => this with { RevertLimit = Commits.Count };
 
     public Chain Cause(Incident incident, string note, Manifest? target = null) =>
         Note(note, target) with

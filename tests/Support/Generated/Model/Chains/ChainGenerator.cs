@@ -5,20 +5,13 @@ using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model.Chains;
 
-/// <summary>
-/// Composes histories from the general moves in <see cref="Move.All"/>. A seed always gives the same result.
-/// </summary>
+/// <summary>Composes histories from the moves in <see cref="Move"/>. A seed always gives the same result.</summary>
 internal static class ChainGenerator
 {
     private const int MaxAttempts = 200;
     private const int AttemptsPerMove = 12;
     private const int ChainsPerSubject = 2;
     private const int MovesPerSubjectChain = 6;
-
-    private static readonly ImmutableArray<Move> WeightedMoves =
-    [
-        .. Move.All.SelectMany(move => Enumerable.Repeat(move, move.Weight)),
-    ];
 
     public static GeneratedHistory Generate(int seed, ChainScope scope = ChainScope.Simulator) =>
         Compose(seed, scope).Build();
@@ -28,18 +21,19 @@ internal static class ChainGenerator
         var dice = DiceOf(seed);
         var recipe = new ChainRecipe($"chain-{seed}", scope, ChainPlatforms.Pick(dice, scope));
         var steps = scope == ChainScope.Simulator ? dice.Between(4, 9) : dice.Between(3, 5);
-        var chain = recipe.Install();
-        for (var attempt = 0; attempt < MaxAttempts && chain.Steps.Count + chain.FollowUps.Count <= steps; attempt++)
-        {
-            var move = dice.OneOf(WeightedMoves.AsSpan());
-            var moveSeed = dice.Random.Next();
-            if (ChainRecipe.Play(chain, move, moveSeed) is not { } next)
-                continue;
-            chain = next;
-            recipe = recipe with { Moves = recipe.Moves.Add((move, moveSeed)) };
-        }
+        return AddMoves(recipe, Move.All, steps, dice);
+    }
 
-        return recipe;
+    /// <summary>Composes commits that may be pushed before the earlier ones are applied, and no incidents.</summary>
+    public static ChainRecipe ComposeOverlapping(int seed)
+    {
+        var dice = DiceOf(seed);
+        var recipe = new ChainRecipe(
+            $"overlapping-{seed}",
+            ChainScope.Simulator,
+            ChainPlatforms.PickForOverlapping(dice)
+        );
+        return AddMoves(recipe, Move.Overlapping, dice.Between(2, 5), dice);
     }
 
     /// <summary>
@@ -69,6 +63,24 @@ internal static class ChainGenerator
 
     /// <summary>Scrambles the seed, because consecutive seeds give related first numbers.</summary>
     private static Dice DiceOf(int seed) => new(unchecked(seed * seed * 7919) ^ seed);
+
+    /// <summary>Adds random moves until the given number of steps follows the installation.</summary>
+    private static ChainRecipe AddMoves(ChainRecipe recipe, ImmutableArray<Move> moves, int steps, Dice dice)
+    {
+        ImmutableArray<Move> weighted = [.. moves.SelectMany(move => Enumerable.Repeat(move, move.Weight))];
+        var chain = recipe.Install();
+        for (var attempt = 0; attempt < MaxAttempts && chain.Steps.Count + chain.FollowUps.Count <= steps; attempt++)
+        {
+            var move = dice.OneOf(weighted.AsSpan());
+            var moveSeed = dice.Random.Next();
+            if (ChainRecipe.Play(chain, move, moveSeed) is not { } next)
+                continue;
+            chain = next;
+            recipe = recipe with { Moves = recipe.Moves.Add((move, moveSeed)) };
+        }
+
+        return recipe;
+    }
 
     private static ChainRecipe ComposeEdits(Baseline baseline, ResourceKey subject, int seed)
     {

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Generated.Model.Chains.Moves;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model.Chains;
@@ -33,6 +34,30 @@ internal static class ChainPlatforms
             tree = AddTeam(tree, team, dice);
         return tree;
     }
+
+    /// <summary>Returns a KafkaCluster with up to two topics, for <see cref="Move.Overlapping"/>.</summary>
+    public static WorkTree PickForOverlapping(Dice dice)
+    {
+        var cluster = dice.Chance(0.33)
+            ? ClusterOf("single-node")
+            : ClusterOf(dice.OneOf("dedicated", "quorum"))
+                .EditSpec(spec => spec["brokers"]!["replicas"] = 3)
+                .WithConfig("min.insync.replicas", 2);
+        // Kafka starts to track eligible leader replicas when the upgrade to 4.2 is finalized.
+        if (dice.Chance(0.25))
+            cluster = cluster.EditSpec(spec => spec["version"] = "3.9.2");
+        // No history approves the finalization, so the version can be lowered again.
+        if (dice.Chance(0.5))
+            cluster = cluster.EditSpec(spec => spec["upgrade"] = new JsonObject { ["finalize"] = "Manual" });
+
+        var chain = new Chain(ChainScope.Simulator, new WorkTree([cluster]));
+        for (var topics = dice.Between(0, 2); topics > 0; topics--)
+            chain = TopicMoves.Add(chain, dice) ?? chain;
+        return chain.Draft;
+    }
+
+    public static Manifest ClusterOf(string baseline) =>
+        Combine(baseline).Manifests.Single(manifest => manifest.Key.Kind == "KafkaCluster");
 
     /// <summary>Returns one baseline with all its files.</summary>
     public static WorkTree Of(Baseline baseline)

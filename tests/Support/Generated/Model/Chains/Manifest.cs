@@ -64,6 +64,19 @@ internal sealed record Manifest(string Id, string File, JsonElement Json)
 
     public Manifest EditSpec(Action<JsonObject> edit) => Edit(node => edit(node["spec"]!.AsObject()));
 
+    /// <summary>Sets a key of <c>spec.config</c>. Null removes the key.</summary>
+    public Manifest WithConfig(string name, long? value) =>
+        EditSpec(spec =>
+        {
+            var config = (spec["config"] ??= new JsonObject()).AsObject();
+            if (value is null)
+                config.Remove(name);
+            else
+                config[name] = value;
+            if (config.Count == 0)
+                spec.Remove("config");
+        });
+
     /// <summary>Returns the fields that reference a resource.</summary>
     public IEnumerable<ReferenceField> ReferencesTo(ResourceKey target) =>
         Kind.References.Where(field => field.TargetOf(Key.Namespace, Json) == target);

@@ -38,6 +38,35 @@ internal sealed record Move(string Name, int Weight, Func<Chain, Dice, Chain?> A
         new("lose-machine", 6, NodeMoves.LoseMachine) { Scope = ChainScope.Simulator },
     ];
 
+    /// <summary>
+    /// The moves for commits that overlap, so that the reconciler may skip any of them. The last commit can be applied
+    /// regardless. These histories run without the webhook, so they keep what it would deny.
+    /// </summary>
+    public static ImmutableArray<Move> Overlapping { get; } =
+    [
+        .. new Move[]
+        {
+            new("add-topic", 18, TopicMoves.Add),
+            new("remove-topic", 10, (chain, dice) => TopicMoves.Remove(chain, dice, spared: null)),
+            new("add-partition", 4, TopicMoves.AddPartition),
+            new("mistype-partitions", 6, TopicMoves.MistypePartitions),
+            new("set-retention", 4, TopicMoves.SetRetention),
+            new("remove-retention", 4, TopicMoves.RemoveRetention),
+            new("toggle-replicas", 4, TopicMoves.ToggleReplicas),
+            new("toggle-protection", 3, TopicMoves.ToggleProtection),
+            new("grow-volumes", 3, ClusterMoves.GrowVolumes),
+            new("reconfigure", 7, ClusterMoves.Reconfigure),
+            new("upgrade", 10, ClusterMoves.Upgrade),
+            new("downgrade", 10, ClusterMoves.Downgrade),
+            new("scale", 8, (chain, dice) => ClusterMoves.Scale(chain, dice, dice.Between(3, 6))),
+            new("resize-quorum", 2, ClusterMoves.ResizeQuorum),
+            new("toggle-second-cluster", 3, (chain, _) => ClusterMoves.ToggleSecondCluster(chain)),
+            new("revert", 8, GitMoves.Revert),
+            new("typo", 3, GitMoves.MakeTypo),
+            new("remove-everything", 4, (chain, _) => GitMoves.RemoveEverything(chain)),
+        }.Select(move => move with { MayBeDenied = true }),
+    ];
+
     /// <summary>The narrowest scope that has the move.</summary>
     public ChainScope Scope { get; private init; }
 

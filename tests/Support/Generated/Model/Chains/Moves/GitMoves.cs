@@ -6,12 +6,16 @@ internal static class GitMoves
     /// <summary>Returns the repository to its state of one to three commits ago.</summary>
     public static Chain? Revert(Chain chain, Dice dice)
     {
-        var count = Math.Min(dice.OneOf(1, 1, 2, 3), chain.Commits.Count - 1);
+        var count = Math.Min(dice.OneOf(1, 1, 2, 3), chain.RevertibleCommits);
         var earlier = chain.Commits[^(count + 1)];
         if (earlier == chain.Draft || chain.Draft != chain.Commits[^1])
             return null;
         return chain.Change(earlier, count == 1 ? "revert the last commit" : $"revert the last {count} commits");
     }
+
+    /// <summary>Commits an empty repository, which must delete nothing. The next commit restores all files.</summary>
+    public static Chain RemoveEverything(Chain chain) =>
+        chain.Change(new WorkTree([]), "remove everything").Commit().Change(chain.Draft, "restore everything");
 
     /// <summary>
     /// Moves a manifest to another file and breaks it. The commits until its repair are rejected, so the repair applies

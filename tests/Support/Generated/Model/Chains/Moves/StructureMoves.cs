@@ -125,7 +125,7 @@ internal static class StructureMoves
             );
     }
 
-    private static Chain Remove(Chain chain, Manifest target)
+    public static Chain Remove(Chain chain, Manifest target)
     {
         var removed = chain.Draft.WithDependents(target);
         var note = removed.Count == 1 ? $"remove {target.Key}" : $"remove {target.Key} with its dependents";
