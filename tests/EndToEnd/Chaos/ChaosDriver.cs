@@ -73,7 +73,7 @@ internal sealed class ChaosDriver(
                     .. await installation.FindOtherVolumesAsync(Commits[^1].Platform.BrokerVolume),
                     .. await check.FindDifferencesAsync(),
                 ],
-            Commits[^1].Platform.CaRotations > 0 ? ConvergenceLimit + CaRotationTime : ConvergenceLimit
+            Commits[^1].Platform.CaRotation is not null ? ConvergenceLimit + CaRotationTime : ConvergenceLimit
         );
         if (differences.Count == 0)
             ConvergenceTime = Stopwatch.GetElapsedTime(ended);

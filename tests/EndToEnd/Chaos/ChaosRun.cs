@@ -166,9 +166,9 @@ internal sealed class ChaosRun
     private IEnumerable<string> FindMissedRotations(ClientCredentials initial, ClientCredentials current)
     {
         var desired = _driver.Commits[^1].Platform;
-        if (desired.CaRotations > 0 && current.CaBundle == initial.CaBundle)
+        if (desired.CaRotation is not null && current.CaBundle == initial.CaBundle)
             yield return "the user's Secret still has only the first CA";
-        if (desired.PasswordRotations > 0 && current.Password == initial.Password)
+        if (desired.PasswordRotation is not null && current.Password == initial.Password)
             yield return "the user's Secret still has the first password";
     }
 

@@ -125,10 +125,10 @@ internal sealed class ConvergenceCheck(
     /// <summary>The last rotation must have removed the old CA, from the Secret of the user as well.</summary>
     private async Task<List<string>> CompareCaAsync()
     {
-        if (desired.CaRotations == 0)
+        if (desired.CaRotation is not { } rotation)
             return [];
         var key = await ReadAsync($"{DesiredPlatform.Cluster}-cluster-ca-key");
-        if (!key.Annotations().Values.Contains($"cluster:{desired.CaRotations}") || key.Data.ContainsKey("next.crt"))
+        if (!key.Annotations().Values.Contains(rotation) || key.Data.ContainsKey("next.crt"))
             return ["the last CA does not issue certificates yet"];
         var trusted = ClientCredentials.Of(await ReadAsync(DesiredPlatform.User)).CaBundle;
         var last = Encoding.UTF8.GetString(key.Data["ca.crt"]).Trim();

@@ -37,8 +37,8 @@ internal sealed record ChaosSchedule(
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(minutes);
         var random = new Random(seed);
-        var initial = new DesiredPlatform(HasDedicatedControllers: true);
-        var commits = new CommitGenerator(initial, random);
+        var initial = DesiredPlatform.Initial(hasDedicatedControllers: true);
+        var commits = new CommitDeck(initial, random);
         var faults = new Deck<FaultKind>(Enum.GetValues<FaultKind>(), random);
         var count = Math.Max(1, (int)(TimeSpan.FromMinutes(minutes) / RoundLength));
         var rounds = new List<ChaosRound>();
@@ -71,8 +71,8 @@ internal sealed record ChaosSchedule(
     public static ChaosSchedule Short(int seed)
     {
         var random = new Random(seed);
-        var initial = new DesiredPlatform(HasDedicatedControllers: false);
-        var commits = new CommitGenerator(initial, random);
+        var initial = DesiredPlatform.Initial(hasDedicatedControllers: false);
+        var commits = new CommitDeck(initial, random);
         var round = new ChaosRound(
             Start: TimeSpan.Zero,
             CommitBefore: commits.UpgradeAndFinalize(),
@@ -80,7 +80,7 @@ internal sealed record ChaosSchedule(
             Fault: seed % 2 == 0 ? FaultKind.FrozenProcess : FaultKind.ApiServerOutage,
             Variant: seed,
             TargetSeed: random.Next(),
-            CommitDuring: commits.Next(CommitKind.Topic),
+            CommitDuring: commits.CreateTopic(),
             Hold: TimeSpan.FromSeconds(3)
         );
         return new ChaosSchedule(seed, Minutes: 0, initial, [round], LastCommit: null);

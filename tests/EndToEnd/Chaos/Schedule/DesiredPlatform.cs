@@ -1,15 +1,18 @@
-using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using GitOpsKafka.Tests.Support.Generated.Model.Chains;
+using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 namespace GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
 
 /// <summary>What one commit of a chaos run declares. Immutable.</summary>
-/// <param name="HasDedicatedControllers">
-/// False selects three combined nodes, which start sooner but cannot be scaled or have a pool.
-/// </param>
-internal sealed record DesiredPlatform(bool HasDedicatedControllers)
+internal sealed record DesiredPlatform(WorkTree Tree)
 {
-    public const string Namespace = "streaming";
+    public const string Namespace = ChainPlatforms.Home;
 
     public const string Cluster = "orders";
 
@@ -37,68 +40,98 @@ internal sealed record DesiredPlatform(bool HasDedicatedControllers)
 
     public const string DynamicSetting = "log.cleaner.backoff.ms";
 
-    public string Version { get; init; } = OldVersion;
+    public const string CaAnnotation = "gitopskafka.io/rotate-ca";
 
-    /// <summary>Whether the upgrade needs an approval before its finalization, so that it can be reverted.</summary>
-    public bool IsFinalizationHeld { get; init; }
+    public const string PasswordAnnotation = "gitopskafka.io/rotate";
 
-    /// <summary>The number of brokers, including the one in the pool.</summary>
-    public int Brokers { get; init; } = 3;
+    private const string NodeSettings =
+        "storage: {volumes: [{id: 0, size: 1Gi, growth: {maxSize: 2Gi} }]}, "
+        + "resources: {requests: {cpu: 50m, memory: 384Mi} }, jvm: {heap: 256Mi}";
 
-    /// <summary>The ID of the only volume of the brokers.</summary>
-    public int BrokerVolume { get; init; }
+    public static ResourceKey ClusterKey { get; } = ResourceKey.Of("KafkaCluster", Namespace, Cluster);
 
-    public int StaticValue { get; init; } = 500;
-
-    public int DynamicValue { get; init; } = 15_000;
+    public static ResourceKey UserKey { get; } = ResourceKey.Of("KafkaUser", Namespace, User);
 
     /// <summary>The value of a label of the cluster, which has no effect on Kafka.</summary>
     public int Revision { get; init; }
 
-    public int CaRotations { get; init; }
+    public bool HasDedicatedControllers => Spec.Field("controllers").Exists();
 
-    public int PasswordRotations { get; init; }
+    public string Version => Spec.Text("version")!;
 
-    public ImmutableSortedDictionary<string, DesiredTopic> Topics { get; init; } =
-        ImmutableSortedDictionary
-            .Create<string, DesiredTopic>(StringComparer.Ordinal)
-            .Add(LoadTopic, new DesiredTopic(Partitions: 3, RetentionDays: 7));
+    /// <summary>Whether the upgrade needs an approval before its finalization, so that it can be reverted.</summary>
+    public bool IsFinalizationHeld => Spec.Text("upgrade", "finalize") == "Manual";
+
+    /// <summary>The ID of the only volume of the brokers.</summary>
+    public int BrokerVolume => (int)Spec.Items("brokers", "storage", "volumes")[0].Number("id")!.Value;
+
+    public long StaticValue => Spec.Number("config", StaticSetting)!.Value;
+
+    public long DynamicValue => Spec.Number("config", DynamicSetting)!.Value;
+
+    /// <summary>The value of the cluster's rotation annotation, or null if no rotation was requested.</summary>
+    public string? CaRotation => Tree.Find(ClusterKey)!.Json.Text("metadata", "annotations", CaAnnotation);
+
+    /// <summary>The value of the user's rotation annotation, or null if no rotation was requested.</summary>
+    public string? PasswordRotation => Tree.Find(UserKey)!.Json.Text("metadata", "annotations", PasswordAnnotation);
+
+    public IReadOnlyDictionary<string, DesiredTopic> Topics =>
+        Tree
+            .Manifests.Where(manifest => manifest.Key.Kind == "KafkaTopic")
+            .ToDictionary(topic => topic.Key.Name, ReadTopic);
 
     /// <summary>The node IDs of the voters.</summary>
     public IReadOnlyList<int> Voters => HasDedicatedControllers ? [1000, 1001, 1002] : [0, 1, 2];
 
-    /// <summary>The value of the user's rotation annotation, or null if no rotation was requested.</summary>
-    public string? PasswordRotation => PasswordRotations == 0 ? null : $"rotation-{PasswordRotations}";
-
     public IReadOnlyList<int> BrokerIds =>
         HasDedicatedControllers ? [.. Enumerable.Range(0, DefaultPoolSize), PoolBrokerId] : Voters;
 
-    private int DefaultPoolSize => HasDedicatedControllers ? Brokers - 1 : Brokers;
+    private static string Pool => $"{{name: extra, firstId: {PoolBrokerId}, replicas: 1, {NodeSettings} }}";
 
-    private string Pool => $"{{name: extra, firstId: {PoolBrokerId}, replicas: 1, {NodeSettings(BrokerVolume)} }}";
+    private JsonElement Spec => Tree.Find(ClusterKey)!.Json.Field("spec");
 
-    public string ToYaml() => string.Join("\n---\n", [ClusterYaml(), UsersYaml(), .. Topics.Select(TopicYaml)]) + "\n";
+    private int DefaultPoolSize => (int)Spec.Number("brokers", "replicas")!.Value;
+
+    /// <summary>Returns the first commit, which has three brokers, including the one in the pool.</summary>
+    /// <param name="hasDedicatedControllers">
+    /// False selects three combined nodes, which start sooner but cannot be scaled or have a pool.
+    /// </param>
+    public static DesiredPlatform Initial(bool hasDedicatedControllers)
+    {
+        string[] documents = [ClusterYaml(hasDedicatedControllers), .. ClientsYaml().Split("\n---\n")];
+        return new DesiredPlatform(
+            new WorkTree([.. documents.Select(yaml => Manifest.Of(YamlFiles.Parse(yaml).AsObject()))])
+        );
+    }
+
+    public string ToYaml()
+    {
+        var labels = new JsonObject { ["example.com/revision"] = $"{Revision}" };
+        var labeled = Tree.With(Tree.Find(ClusterKey)!.Edit(json => json["metadata"]!["labels"] = labels));
+        return YamlText.WriteAll(labeled.Manifests.Select(manifest => manifest.Json));
+    }
+
+    private static DesiredTopic ReadTopic(Manifest topic) =>
+        new(
+            (int)topic.Json.Number("spec", "partitions")!.Value,
+            topic.Json.Number("spec", "config", "retention.ms")!.Value
+        );
 
     /// <summary>
     /// Each machine is a rack, so it has one replica of each partition even if it runs two brokers. The load uses the
     /// listener <c>login</c>. The observer uses <c>monitor</c>, which has no TLS, so that it outlasts a rotation of the CA.
     /// </summary>
-    private string ClusterYaml() =>
+    private static string ClusterYaml(bool hasDedicatedControllers) =>
         $$"""
             apiVersion: gitopskafka.io/v1alpha1
             kind: KafkaCluster
-            metadata:
-              name: {{Cluster}}
-              namespace: {{Namespace}}
-              labels: {example.com/revision: '{{Revision}}'}
-              {{(CaRotations == 0 ? "" : $"annotations: {{gitopskafka.io/rotate-ca: 'cluster:{CaRotations}'}}")}}
+            metadata: {name: {{Cluster}}, namespace: {{Namespace}} }
             spec:
-              version: {{Version}}
+              version: {{OldVersion}}
               allowDataLoss: true
-              {{(IsFinalizationHeld ? "upgrade: {finalize: Manual}" : "")}}
-              {{(HasDedicatedControllers ? $"controllers: {{replicas: 3, {NodeSettings(0)} }}" : "")}}
-              brokers: {replicas: {{DefaultPoolSize}}, {{NodeSettings(BrokerVolume)}} }
-              {{(HasDedicatedControllers ? $"brokerPools: [{Pool}]" : "")}}
+              {{(hasDedicatedControllers ? $"controllers: {{replicas: 3, {NodeSettings} }}" : "")}}
+              brokers: {replicas: {{(hasDedicatedControllers ? 2 : 3)}}, {{NodeSettings}} }
+              {{(hasDedicatedControllers ? $"brokerPools: [{Pool}]" : "")}}
               internalTls: true
               authorization: {type: simple}
               rack: {topologyKey: topology.kubernetes.io/zone}
@@ -114,22 +147,15 @@ internal sealed record DesiredPlatform(bool HasDedicatedControllers)
                 offsets.topic.num.partitions: 3
                 transaction.state.log.num.partitions: 3
                 log.cleaner.dedupe.buffer.size: 16777216
-                {{StaticSetting}}: {{StaticValue}}
-                {{DynamicSetting}}: {{DynamicValue}}
+                {{StaticSetting}}: 500
+                {{DynamicSetting}}: 15000
             """;
 
-    private static string NodeSettings(int volume) =>
-        $"storage: {{volumes: [{{id: {volume}, size: 1Gi, growth: {{maxSize: 2Gi}} }}]}}, "
-        + "resources: {requests: {cpu: 50m, memory: 384Mi} }, jvm: {heap: 256Mi}";
-
-    private string UsersYaml() =>
+    private static string ClientsYaml() =>
         $$"""
             apiVersion: gitopskafka.io/v1alpha1
             kind: KafkaUser
-            metadata:
-              name: {{User}}
-              namespace: {{Namespace}}
-              {{(PasswordRotation is null ? "" : $"annotations: {{gitopskafka.io/rotate: {PasswordRotation}}}")}}
+            metadata: {name: {{User}}, namespace: {{Namespace}} }
             spec:
               clusterRef: {name: {{Cluster}} }
               authentication: {type: scram-sha-512, rotation: {gracePeriod: 1m} }
@@ -148,17 +174,14 @@ internal sealed record DesiredPlatform(bool HasDedicatedControllers)
               acls:
                 - {resource: {type: topic, name: "*"}, operations: [Describe, DescribeConfigs]}
                 - {resource: {type: cluster}, operations: [Describe, DescribeConfigs]}
-            """;
-
-    private static string TopicYaml(KeyValuePair<string, DesiredTopic> topic) =>
-        $$"""
+            ---
             apiVersion: gitopskafka.io/v1alpha1
             kind: KafkaTopic
-            metadata: {name: {{topic.Key}}, namespace: {{Namespace}} }
+            metadata: {name: {{LoadTopic}}, namespace: {{Namespace}} }
             spec:
               clusterRef: {name: {{Cluster}} }
-              partitions: {{topic.Value.Partitions}}
+              partitions: 3
               replicationFactor: 3
-              config: {retention.ms: {{topic.Value.RetentionMs}} }
+              config: {retention.ms: 604800000}
             """;
 }

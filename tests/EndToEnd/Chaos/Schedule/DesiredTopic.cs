@@ -1,7 +1,4 @@
 namespace GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
 
 /// <summary>A topic in Git. Immutable.</summary>
-internal sealed record DesiredTopic(int Partitions, int RetentionDays)
-{
-    public long RetentionMs => RetentionDays * TimeSpan.MillisecondsPerDay;
-}
+internal sealed record DesiredTopic(int Partitions, long RetentionMs);

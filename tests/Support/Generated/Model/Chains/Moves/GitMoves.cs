@@ -4,9 +4,12 @@ namespace GitOpsKafka.Tests.Support.Generated.Model.Chains.Moves;
 internal static class GitMoves
 {
     /// <summary>Returns the repository to its state of one to three commits ago.</summary>
-    public static Chain? Revert(Chain chain, Dice dice)
+    public static Chain? Revert(Chain chain, Dice dice) => Revert(chain, dice.OneOf(1, 1, 2, 3));
+
+    /// <summary>Reverts up to this number of commits, or returns null if none may be reverted.</summary>
+    public static Chain? Revert(Chain chain, int commits)
     {
-        var count = Math.Min(dice.OneOf(1, 1, 2, 3), chain.RevertibleCommits);
+        var count = Math.Min(commits, chain.RevertibleCommits);
         var earlier = chain.Commits[^(count + 1)];
         if (earlier == chain.Draft || chain.Draft != chain.Commits[^1])
             return null;
