@@ -2,7 +2,11 @@ using System.Collections.Immutable;
 
 namespace GitOpsKafka.Tests.Support.Pushes;
 
-/// <summary>Generates pushes whose commits add, remove, move, rename, break and repair manifests.</summary>
+/// <summary>
+/// Generates pushes whose commits add, remove, move, rename, break and repair manifests. ChainGenerator cannot replace
+/// it: a chain is one line of commits for one source, and it drops the commits that the product finds invalid, so it
+/// could not show that the product rejects a valid commit.
+/// </summary>
 /// <param name="manifests">Everything that the repository can declare, as the first commit declares it.</param>
 internal sealed class PushGenerator(Random random, IReadOnlyList<Manifest> manifests)
 {
