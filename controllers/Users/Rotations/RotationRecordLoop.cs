@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;

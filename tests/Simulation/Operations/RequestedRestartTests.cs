@@ -103,7 +103,7 @@ public sealed class RequestedRestartTests
 
     private static async Task AnnotateAsync(OperatedCluster cluster, KubeObject live, string name, string? value)
     {
-        var options = new ApplyOptions("kubectl-annotate") { IsMergePatch = true };
+        var options = ApplyOptions.CliPatch with { FieldManager = "kubectl-annotate" };
         await cluster.Kubernetes.ApplyAsync(live.ToAnnotationPatch(name, value), options, default);
     }
 }

@@ -121,7 +121,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
     /// <param name="value">Null to remove the annotation.</param>
     private async Task RequestAsync(string name, string? value)
     {
-        var options = new ApplyOptions("kubectl-annotate") { IsMergePatch = true };
+        var options = ApplyOptions.CliPatch with { FieldManager = "kubectl-annotate" };
         if (operation.AnnotatedPod is null)
             await cluster.Platform.CauseAsync(new Incident.ResourceAnnotated(operation.Resource, name, value));
         else if (cluster.Pod(operation.AnnotatedPod) is { } pod)
