@@ -540,6 +540,13 @@ spec:
                   delayed:
                     description: True if the deletion delay has started. Only then does gitopskafka.io/delete-at count.
                     type: boolean
+                  hold:
+                    description: Why the record of the delayed deletion keeps the object, whatever the deadline is.
+                    type: string
+                    enum:
+                    - Canceled
+                    - RecordInvalid
+                    - Unrecorded
                   objectId:
                     description: For a topic, its ID at the start of the delay, or none. A topic with another ID is not deleted.
                     type: string
@@ -547,7 +554,7 @@ spec:
                     description: The reason why the deletion waits.
                     type: string
                   since:
-                    description: Time since which a change of the resource has been blocked.
+                    description: Time since which a change of the resource has been blocked, or at which its deletion delay started.
                     type: string
                     format: date-time
               sequence:

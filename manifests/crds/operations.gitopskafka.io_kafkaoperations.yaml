@@ -49,7 +49,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: The request as it was first made. It is immutable.
+            description: The request. It is immutable.
             type: object
             properties:
               cause:
@@ -74,6 +74,183 @@ spec:
               history:
                 description: The revoked credentials that release 0.2.0 stored. The field history of the record replaces it.
                 type: string
+              parameters:
+                description: What the operation runs with, in the field of its type.
+                type: object
+                properties:
+                  connectorOffsets:
+                    description: The parameters of the type connector-offsets.
+                    type: object
+                    properties:
+                      action:
+                        description: Either reset, which deletes all offsets, or alter, which writes those in offsets.
+                        type: string
+                        enum:
+                        - reset
+                        - alter
+                      id:
+                        description: Any text that identifies the request, such as a ticket number. Each ID is applied once.
+                        type: string
+                        minLength: 1
+                        maxLength: 63
+                      offsets:
+                        description: The offsets to alter, as gitopskafka offsets prints them. Others stay unchanged.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            offset:
+                              description: The new offset, such as kafka_offset for a sink connector. If omitted, the offset is deleted. The live resource shows a number that JSON tools would round as an object with the key $number.
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            partition:
+                              description: The source partition, or kafka_topic and kafka_partition for a sink connector.
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                          required:
+                          - partition
+                        maxItems: 1000
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - action
+                    - id
+                  delayedDeletion:
+                    description: The parameters of the type delayed-deletion.
+                    type: object
+                    properties:
+                      deadline:
+                        description: Time before which the object is not deleted.
+                        type: string
+                        format: date-time
+                  groupReset:
+                    description: The parameters of the type group-reset.
+                    type: object
+                    properties:
+                      id:
+                        description: Any text that identifies the reset, such as a ticket number. Each ID is applied once to a group.
+                        type: string
+                        minLength: 1
+                        maxLength: 63
+                      shareGroup:
+                        description: Set this to true if the group is a share group.
+                        default: false
+                        type: boolean
+                      topics:
+                        description: The topics to reset. Other offsets stay unchanged.
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            name:
+                              description: Name of the topic in Kafka.
+                              type: string
+                              minLength: 1
+                              maxLength: 249
+                            offsets:
+                              description: Instead of to, the offset of the next record to read, by partition number.
+                              type: object
+                              additionalProperties:
+                                type: integer
+                                format: int64
+                              maxProperties: 100000
+                            to:
+                              description: "The position in every partition: earliest, latest, or a time such as 2027-03-01T08:00:00Z."
+                              type: string
+                              maxLength: 40
+                          required:
+                          - name
+                        minItems: 1
+                        maxItems: 100
+                        x-kubernetes-list-type: atomic
+                      until:
+                        description: Last day (UTC) on which the reset can start, so that it cannot surprise you at a later restart.
+                        type: string
+                        maxLength: 10
+                        pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
+                    required:
+                    - id
+                    - topics
+                    - until
+                  podRestart:
+                    description: The parameters of the type pod-restart.
+                    type: object
+                    properties:
+                      podUid:
+                        description: The UID of the pod. The operation has succeeded when that pod no longer exists.
+                        type: string
+                  rebalance:
+                    description: The parameters of the type rebalance.
+                    type: object
+                    properties:
+                      drain:
+                        description: The IDs of the brokers that must hold no replicas afterward.
+                        type: array
+                        items:
+                          type: integer
+                          format: int32
+                        x-kubernetes-list-type: atomic
+                      fill:
+                        description: The IDs of the brokers that receive their share. If both lists are empty, all brokers are balanced.
+                        type: array
+                        items:
+                          type: integer
+                          format: int32
+                        x-kubernetes-list-type: atomic
+                  remount:
+                    description: The parameters of the type remount.
+                    type: object
+                    properties:
+                      pod:
+                        description: The name of the pod.
+                        type: string
+                      podUid:
+                        description: The UID of the pod, so that the operation never deletes a second pod.
+                        type: string
+                  replacement:
+                    description: The parameters of the type replacement.
+                    type: object
+                    properties:
+                      nodeId:
+                        description: The ID of the broker or the controller.
+                        type: integer
+                        format: int32
+                  userRemoval:
+                    description: The parameters of the type user-removal.
+                    type: object
+                    properties:
+                      clusterUid:
+                        description: The UID of the cluster, if it was still running when the user was released.
+                        type: string
+                      deadline:
+                        description: The time after which that cluster is assumed to stay.
+                        type: string
+                        format: date-time
+                      hadCertificate:
+                        description: Whether the user had a certificate, whose name the removal lists as revoked.
+                        type: boolean
+                      keepsPassword:
+                        description: Whether the password belongs to someone else, so that it stays in Kafka.
+                        type: boolean
+                      secret:
+                        description: The name of the user's Secret, if it was retained.
+                        type: string
+                      userName:
+                        description: The user's own name, from which a rotation derives its other names.
+                        type: string
+                  volumeGrowth:
+                    description: The parameters of the type volume-growth.
+                    type: object
+                    properties:
+                      sizes:
+                        description: The new sizes, by the name of the PVC.
+                        type: object
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          maxLength: 64
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          x-kubernetes-int-or-string: true
               parent:
                 description: The resource of the server, as Kind/namespace/name.
                 type: string
@@ -81,10 +258,10 @@ spec:
                 description: Whether the record is never deleted, because its request could return.
                 type: boolean
               request:
-                description: The ID of the request.
+                description: The ID of the request. It is absent if the state of the resource has made the request.
                 type: string
               requestedAt:
-                description: When a rebalance, a replacement, a growth or a remount was requested.
+                description: When an automatic feature or a manual annotation has made the request.
                 type: string
                 format: date-time
               requestedBy:
@@ -123,6 +300,9 @@ spec:
               change:
                 description: The ID of the change that last advanced the operation.
                 type: string
+              commit:
+                description: The commit of the request, if it was not known when the record was created.
+                type: string
               details:
                 description: What the operation has changed, such as the previous and the new offsets.
                 type: array
@@ -154,31 +334,6 @@ spec:
               reason:
                 description: What the operation waits for, as one word.
                 type: string
-              revision:
-                description: Replaces these fields of the spec after the request was edited, repeated or moved to another resource.
-                type: object
-                properties:
-                  cause:
-                    description: "The origin of the request: commit, kubectl, drift or automatic."
-                    type: string
-                  commit:
-                    description: The SHA of the last commit that edited the manifest before the request was applied, if it is known.
-                    type: string
-                  description:
-                    description: What the operation does.
-                    type: string
-                  hash:
-                    description: A hash of the parameters of the request.
-                    type: string
-                  parent:
-                    description: The resource of the server, as Kind/namespace/name.
-                    type: string
-                  requestedBy:
-                    description: The author of that commit, the field managers of a manual request, or why it is automatic.
-                    type: string
-                  resource:
-                    description: The resource that has the request, as Kind/namespace/name.
-                    type: string
               since:
                 description: Time at which the phase or the reason last changed.
                 type: string
@@ -194,7 +349,7 @@ spec:
                 type: string
                 format: date-time
           history:
-            description: The revoked credentials and earlier rotations of a user, as JSON. Only the type user-history has it.
+            description: The revoked credentials of a user, as JSON. Only the type user-history has it.
             type: string
           canceledBy:
             description: The user who has canceled the operation. The webhook sets it.
