@@ -1,7 +1,7 @@
-using System.Buffers;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Adapters.Kubernetes;
@@ -9,8 +9,10 @@ namespace GitOpsKafka.Adapters.Kubernetes;
 /// <summary>Builds the JSON bodies of requests. Thread-safe.</summary>
 internal static class ApiBodies
 {
-    /// <summary>Holds a typical status. A writer that runs out of space adds at least 4 KiB.</summary>
-    private const int InitialBufferBytes = 2048;
+    private static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    };
 
     /// <summary>Builds the body that creates or applies an object.</summary>
     /// <param name="served">The object's type in the version that the server serves.</param>
@@ -21,64 +23,50 @@ internal static class ApiBodies
     /// Builds a status apply with only the identity, the precondition and the status. The field manager would take
     /// ownership of any other field.
     /// </summary>
-    public static byte[] ForStatus(KubeObject desired, ResourceType served) =>
-        Write(writer =>
-        {
-            writer.WriteStartObject();
-            writer.WriteString("apiVersion"u8, served.ApiVersion);
-            writer.WriteString("kind"u8, desired.Key.Type.Kind);
-            writer.WriteStartObject("metadata"u8);
-            writer.WriteString("name"u8, desired.Key.Name);
-            writer.WriteString("namespace"u8, desired.Key.Namespace);
-            if (desired.ResourceVersion.Length > 0)
-                writer.WriteString("resourceVersion"u8, desired.ResourceVersion);
-            writer.WriteEndObject();
-            writer.WritePropertyName("status"u8);
-            if (desired.Status.Json is { } status)
-                status.WriteTo(writer);
-            else
-                writer.WriteRawValue("{}"u8);
-            writer.WriteEndObject();
-        });
+    public static byte[] ForStatus(KubeObject desired, ResourceType served)
+    {
+        var resourceVersion = desired.ResourceVersion.Length > 0 ? desired.ResourceVersion : null;
+        return ToUtf8(
+            new
+            {
+                apiVersion = served.ApiVersion,
+                kind = desired.Key.Type.Kind,
+                metadata = new
+                {
+                    name = desired.Key.Name,
+                    @namespace = desired.Key.Namespace,
+                    resourceVersion,
+                },
+                status = (object?)desired.Status.Json ?? new JsonObject(),
+            }
+        );
+    }
 
     /// <summary>
     /// Builds a JSON patch that replaces the status. The server responds with a conflict if the resource has another
     /// version.
     /// </summary>
-    public static byte[] ForStatusReplacement(JsonObject status, string resourceVersion) =>
-        ToUtf8(
-            new JsonArray(
-                new JsonObject
-                {
-                    ["op"] = "replace",
-                    ["path"] = "/metadata/resourceVersion",
-                    ["value"] = resourceVersion,
-                },
-                new JsonObject
-                {
-                    ["op"] = "add",
-                    ["path"] = "/status",
-                    ["value"] = status.DeepClone(),
-                }
-            )
-        );
+    public static byte[] ForStatusReplacement(JsonObject status, string resourceVersion)
+    {
+        PatchOperation[] patch =
+        [
+            new("replace", "/metadata/resourceVersion", resourceVersion),
+            new("add", "/status", status),
+        ];
+        return ToUtf8(patch);
+    }
 
     /// <summary>Builds the DeleteOptions.</summary>
     /// <param name="orphanDependents">Whether to keep the objects that the deleted object owns.</param>
-    public static JsonObject ForDelete(string? uid, bool orphanDependents = false, long? graceSeconds = null)
-    {
-        var options = new JsonObject
+    public static object ForDelete(string? uid, bool orphanDependents = false, long? graceSeconds = null) =>
+        new
         {
-            ["apiVersion"] = "v1",
-            ["kind"] = "DeleteOptions",
-            ["propagationPolicy"] = orphanDependents ? "Orphan" : "Background",
+            apiVersion = "v1",
+            kind = "DeleteOptions",
+            propagationPolicy = orphanDependents ? "Orphan" : "Background",
+            preconditions = uid is null ? null : new { uid },
+            gracePeriodSeconds = graceSeconds,
         };
-        if (uid is not null)
-            options["preconditions"] = new JsonObject { ["uid"] = uid };
-        if (graceSeconds is not null)
-            options["gracePeriodSeconds"] = graceSeconds;
-        return options;
-    }
 
     /// <summary>
     /// Builds a patch that removes a finalizer. It includes the UID, so the server rejects it if the object was
@@ -105,13 +93,8 @@ internal static class ApiBodies
             },
         };
 
-    public static byte[] ToUtf8(JsonNode body) => Write(writer => body.WriteTo(writer));
+    /// <summary>Omits null properties. Nulls in a JSON node stay, because a merge patch needs them.</summary>
+    public static byte[] ToUtf8(object body) => JsonSerializer.SerializeToUtf8Bytes(body, Options);
 
-    private static byte[] Write(Action<Utf8JsonWriter> write)
-    {
-        var buffer = new ArrayBufferWriter<byte>(InitialBufferBytes);
-        using (var writer = new Utf8JsonWriter(buffer))
-            write(writer);
-        return buffer.WrittenSpan.ToArray();
-    }
+    private sealed record PatchOperation(string Op, string Path, object Value);
 }

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Objects;
+using Microsoft.AspNetCore.WebUtilities;
 
 namespace GitOpsKafka.Adapters.Kubernetes;
 
@@ -16,14 +17,9 @@ internal static class ApiPaths
     public static string Of(ObjectKey key) => $"{Of(key.Type, key.Namespace)}/{Uri.EscapeDataString(key.Name)}";
 
     /// <summary>Appends the query parameters whose value is not null.</summary>
-    public static string WithQuery(this string path, params IEnumerable<(string Name, string? Value)> parameters)
-    {
-        var query = string.Join(
-            '&',
-            parameters
-                .Where(parameter => parameter.Value is not null)
-                .Select(parameter => $"{parameter.Name}={Uri.EscapeDataString(parameter.Value!)}")
+    public static string WithQuery(this string path, params IEnumerable<(string Name, string? Value)> parameters) =>
+        QueryHelpers.AddQueryString(
+            path,
+            parameters.Select(parameter => KeyValuePair.Create(parameter.Name, parameter.Value))
         );
-        return query.Length == 0 ? path : $"{path}?{query}";
-    }
 }

@@ -342,12 +342,7 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
 
     /// <param name="verb"><c>delete</c>, or <c>patch</c> for a merge patch.</param>
     /// <returns>False if the object does not exist.</returns>
-    private Task<bool> TryWriteAsync(
-        string verb,
-        ObjectKey key,
-        JsonObject body,
-        CancellationToken cancellationToken
-    ) =>
+    private Task<bool> TryWriteAsync(string verb, ObjectKey key, object body, CancellationToken cancellationToken) =>
         RequestAsync(
             key.Type,
             served => new ApiRequest(verb, key.Type, ApiPaths.Of(key with { Type = served }))
