@@ -1,7 +1,9 @@
 using System.Runtime.InteropServices;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Adapters.Kubernetes;
@@ -54,6 +56,14 @@ internal static class ApiBodies
             new("add", "/status", status),
         ];
         return ToUtf8(patch);
+    }
+
+    /// <summary>Prepares JSON for a server-side apply, which the API server parses as YAML.</summary>
+    public static byte[] ToYaml(byte[] json)
+    {
+        if (json.AsSpan().IndexOf(@"\uD"u8) < 0 && json.AsSpan().IndexOf(@"\ud"u8) < 0)
+            return json;
+        return Encoding.UTF8.GetBytes(YamlText.FromJson(Encoding.UTF8.GetString(json)));
     }
 
     /// <summary>Builds the DeleteOptions.</summary>

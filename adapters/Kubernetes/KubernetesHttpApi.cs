@@ -308,7 +308,7 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
             key.Type,
             served => new ApiRequest("patch", key.Type, ApiPaths.Of(key with { Type = served }) + suffix)
             {
-                Body = isApply ? ApplyBody.Of(body(served)) : body(served),
+                Body = isApply ? ApiBodies.ToYaml(body(served)) : body(served),
                 MediaType = mediaType,
             },
             response =>

@@ -1,6 +1,6 @@
 using System.Buffers;
-using System.Globalization;
-using System.Text;
+using System.Text.Json;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Manifests;
 
@@ -76,25 +76,7 @@ internal static class YamlQuoting
         return $"{(text.EndsWith('\n') ? "|" : "|-")}\n{string.Join('\n', lines)}";
     }
 
-    private static string FormatQuoted(string text)
-    {
-        var quoted = new StringBuilder(text.Length + 2).Append('"');
-        foreach (var c in text)
-        {
-            _ = c switch
-            {
-                '"' => quoted.Append("\\\""),
-                '\\' => quoted.Append(@"\\"),
-                '\n' => quoted.Append("\\n"),
-                '\r' => quoted.Append("\\r"),
-                '\t' => quoted.Append("\\t"),
-                _ when char.IsControl(c) || c is '\u2028' or '\u2029' or '\uFEFF' or '\uFFFE' or '\uFFFF' => quoted
-                    .Append("\\u")
-                    .Append(((int)c).ToString("X4", CultureInfo.InvariantCulture)),
-                _ => quoted.Append(c),
-            };
-        }
-
-        return quoted.Append('"').ToString();
-    }
+    /// <summary>The encoder of JSON escapes every character that YAML does not allow.</summary>
+    private static string FormatQuoted(string text) =>
+        YamlText.FromJson(JsonSerializer.Serialize(text, ResourceJson.RelaxedEscaping));
 }

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 
 namespace GitOpsKafka.Platform.Manifests;
 
@@ -8,7 +9,7 @@ namespace GitOpsKafka.Platform.Manifests;
 /// produces the same text. <see cref="ManifestParser"/> and kubectl read the result back as the same JSON, provided
 /// that keys have at most about 200 characters (YAML limits the length of a key on one line). Thread-safe.
 /// </summary>
-public static class YamlText
+public static partial class YamlText
 {
     /// <summary>Returns the YAML text, which ends with a line feed.</summary>
     public static string Write(JsonElement json)
@@ -23,6 +24,13 @@ public static class YamlText
 
     /// <summary>Returns the documents as YAML, separated by <c>---</c>.</summary>
     public static string WriteAll(IEnumerable<JsonElement> documents) => string.Join("---\n", documents.Select(Write));
+
+    /// <summary>
+    /// Makes JSON text valid YAML. It replaces the surrogate pairs with which JSON escapes characters such as emoji,
+    /// because they are the one part of JSON that Go's YAML parser rejects.
+    /// </summary>
+    public static string FromJson(string json) =>
+        SurrogatePair().Replace(json, match => match.Value == @"\\" ? match.Value : Regex.Unescape(match.Value));
 
     private static bool IsNested(JsonElement json) =>
         json.ValueKind switch
@@ -91,4 +99,8 @@ public static class YamlText
             JsonValueKind.String => YamlQuoting.Format(json.GetString()!, indent + 2),
             _ => json.GetRawText(),
         };
+
+    /// <summary>Also matches an escaped backslash, so that the text after it is not read as an escape.</summary>
+    [GeneratedRegex(@"\\\\|\\u[Dd][89ABab][0-9A-Fa-f]{2}\\u[Dd][C-Fc-f][0-9A-Fa-f]{2}")]
+    private static partial Regex SurrogatePair();
 }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Git;
 
@@ -28,7 +29,7 @@ internal static class ChartScan
             AddValuesFile(job, path, $"values/{index + 1}.yaml");
         if (NullIfEmpty(helm.Values) is { } values)
         {
-            job.AddText("values/inline.yaml", NodeQueries.JsonToYaml(values));
+            job.AddText("values/inline.yaml", YamlText.FromJson(values));
             job.Arguments.Add("--values=values/inline.yaml");
         }
 

@@ -2,22 +2,18 @@ using System.Buffers;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Reconciler.Rendering;
 
 /// <summary>Reads and writes the YAML trees of kustomizations, charts and rendered resources. Pure.</summary>
-internal static partial class NodeQueries
+internal static class NodeQueries
 {
     private static readonly JsonWriterOptions Unescaped = new()
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
-
-    [GeneratedRegex(@"\\u(?<high>D[89AB]..)\\u(?<low>D[C-F]..)|\\.", RegexOptions.ExplicitCapture)]
-    private static partial Regex Escape { get; }
 
     /// <summary>Returns the value of a field. Case is ignored, because Go's JSON decoder ignores it.</summary>
     public static ManifestNode? Field(this ManifestNode? node, string name) =>
@@ -75,16 +71,6 @@ internal static partial class NodeQueries
         var buffer = new ArrayBufferWriter<byte>();
         using (var writer = new Utf8JsonWriter(buffer, Unescaped))
             node.WriteTo(writer);
-        return JsonToYaml(Encoding.UTF8.GetString(buffer.WrittenSpan));
+        return YamlText.FromJson(Encoding.UTF8.GetString(buffer.WrittenSpan));
     }
-
-    /// <summary>Replaces escaped surrogate pairs, the one part of JSON that Go's YAML parser rejects.</summary>
-    public static string JsonToYaml(string json) => Escape.Replace(json, match =>
-        {
-            if (!match.Groups["high"].Success)
-                return match.Value;
-            var high = (char)Convert.ToUInt16(match.Groups["high"].Value, 16);
-            var low = (char)Convert.ToUInt16(match.Groups["low"].Value, 16);
-            return $"{high}{low}";
-        });
 }

@@ -10,5 +10,5 @@ public sealed class ApplyBodyTests
     [InlineData(@"\\\ud83d\ude42", @"\\🙂")]
     [InlineData(@"\\uD83D\\uDE42", @"\\uD83D\\uDE42")]
     public void Only_escaped_surrogate_pairs_are_replaced(string json, string expected) =>
-        Assert.Equal(expected, Encoding.UTF8.GetString(ApplyBody.Of(Encoding.UTF8.GetBytes(json))));
+        Assert.Equal(expected, Encoding.UTF8.GetString(ApiBodies.ToYaml(Encoding.UTF8.GetBytes(json))));
 }
