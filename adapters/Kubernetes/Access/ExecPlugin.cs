@@ -125,27 +125,11 @@ internal sealed class ExecPlugin(KubeconfigFile.ExecSection exec, ApiServerTarge
             info["proxy-url"] = cluster.ProxyUrl;
         if (cluster.DisableCompression)
             info["disable-compression"] = true;
-        info["config"] = ToJson(
+        info["config"] = JsonSerializer.SerializeToNode(
             (object?)cluster.Extensions?.FirstOrDefault(entry => entry?.Name == ClusterExtension)?.Extension
         );
         return info;
     }
-
-    private static JsonNode? ToJson(object? yaml) =>
-        yaml switch
-        {
-            null => null,
-            IDictionary<object, object?> map => new JsonObject(
-                map.Select(field =>
-                    KeyValuePair.Create(
-                        Convert.ToString(field.Key, CultureInfo.InvariantCulture) ?? "",
-                        ToJson(field.Value)
-                    )
-                )
-            ),
-            IList<object?> list => new JsonArray([.. list.Select(ToJson)]),
-            _ => JsonSerializer.SerializeToNode(yaml),
-        };
 
     private ClientCredential Parse(string output)
     {
