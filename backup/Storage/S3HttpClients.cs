@@ -34,20 +34,18 @@ internal sealed class S3HttpClients : HttpClientFactory, IDisposable
 
     private static X509Certificate2Collection ReadCertificates(string caFile)
     {
-        var message = $"Cannot read a CA certificate from {caFile}. Check that the file exists and is in PEM format.";
-        var certificates = new X509Certificate2Collection();
         try
         {
-            certificates.ImportFromPemFile(caFile);
+            return PemCertificates.Parse(File.ReadAllText(caFile));
         }
         catch (Exception exception)
             when (exception is IOException or UnauthorizedAccessException or CryptographicException)
         {
-            throw new BackupException(BackupReasons.StorageUnavailable, message, exception);
+            throw new BackupException(
+                BackupReasons.StorageUnavailable,
+                $"Cannot read a CA certificate from {caFile}. Check that the file exists and is in PEM format.",
+                exception
+            );
         }
-
-        if (certificates.Count == 0)
-            throw new BackupException(BackupReasons.StorageUnavailable, message);
-        return certificates;
     }
 }

@@ -1,6 +1,5 @@
 using System.Net.Security;
 using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Network;
 
@@ -19,9 +18,10 @@ public static class TlsClientOptions
     {
         try
         {
-            var options = tls.CaPem is null ? new() : TrustAnchors.CreateOptions(ReadCertificates(tls.CaPem));
+            var options = tls.CaPem is null ? new() : TrustAnchors.CreateOptions(PemCertificates.Parse(tls.CaPem));
             options.TargetHost = host;
-            options.ClientCertificateContext = ReadClientCertificate(tls);
+            if (tls is { CertificatePem: { } chainPem, KeyPem: { } key })
+                options.ClientCertificateContext = PemCertificates.CreateContext(chainPem, key.Reveal());
             return options;
         }
         catch (Exception failure) when (failure is CryptographicException or ArgumentException)
@@ -32,29 +32,5 @@ public static class TlsClientOptions
                 failure
             );
         }
-    }
-
-    private static SslStreamCertificateContext? ReadClientCertificate(TlsSettings tls)
-    {
-        if (tls is not { CertificatePem: { } chainPem, KeyPem: { } key })
-            return null;
-        return SslStreamCertificateContext.Create(ReadLeaf(chainPem, key), ReadCertificates(chainPem), offline: true);
-    }
-
-    private static X509Certificate2 ReadLeaf(string chainPem, SensitiveText key)
-    {
-        var certificate = X509Certificate2.CreateFromPem(chainPem, key.Reveal());
-        if (!OperatingSystem.IsWindows())
-            return certificate;
-        // TLS on Windows cannot use a key that exists only in memory.
-        using (certificate)
-            return X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), password: null);
-    }
-
-    private static X509Certificate2Collection ReadCertificates(string pem)
-    {
-        var certificates = new X509Certificate2Collection();
-        certificates.ImportFromPem(pem);
-        return certificates;
     }
 }

@@ -14,37 +14,29 @@ internal sealed class ServerTrust(X509Certificate2Collection trusted)
 {
     /// <summary>Reads the CA certificates from a PEM file.</summary>
     /// <exception cref="DesiredSourceException">The file cannot be read or contains no certificate.</exception>
-    public static ServerTrust Read(string caFile) =>
-        Load(caFile, caCertificates => caCertificates.ImportFromPemFile(caFile));
+    public static ServerTrust Read(string caFile) => Load(caFile, () => File.ReadAllText(caFile));
 
     /// <summary>Parses CA certificates in PEM format.</summary>
     /// <param name="location">The origin of the text, for messages.</param>
     /// <exception cref="DesiredSourceException">The text contains no certificate.</exception>
-    public static ServerTrust Parse(string pem, string location) =>
-        Load(location, caCertificates => caCertificates.ImportFromPem(pem));
+    public static ServerTrust Parse(string pem, string location) => Load(location, () => pem);
 
     public SslClientAuthenticationOptions ToOptions() => TrustAnchors.CreateOptions(trusted);
 
-    private static ServerTrust Load(string location, Action<X509Certificate2Collection> import)
+    private static ServerTrust Load(string location, Func<string> readPem)
     {
         try
         {
-            var caCertificates = new X509Certificate2Collection();
-            import(caCertificates);
-            return caCertificates.Count > 0
-                ? new ServerTrust(caCertificates)
-                : throw InvalidCertificates(location, "no certificate was found", null);
+            return new ServerTrust(PemCertificates.Parse(readPem()));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or CryptographicException)
         {
-            throw InvalidCertificates(location, failure.Message, failure);
+            throw new DesiredSourceException(
+                GitReason.CertificateInvalid,
+                $"the CA certificates in \"{location}\" cannot be used: {failure.Message}: "
+                    + "provide certificates in PEM format",
+                failure
+            );
         }
     }
-
-    private static DesiredSourceException InvalidCertificates(string location, string problem, Exception? inner) =>
-        new(
-            GitReason.CertificateInvalid,
-            $"the CA certificates in \"{location}\" cannot be used: {problem}: provide certificates in PEM format",
-            inner
-        );
 }

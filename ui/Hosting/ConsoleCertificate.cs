@@ -1,6 +1,6 @@
 using System.Net.Security;
 using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
+using GitOpsKafka.Network;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -57,13 +57,8 @@ internal sealed class ConsoleCertificate(IOptions<ConsoleOptions> options, ILogg
     private static (string Certificate, string Key) Read(ConsoleOptions options) =>
         (File.ReadAllText(options.CertificateFile), File.ReadAllText(options.KeyFile));
 
-    private static SslStreamCertificateContext Parse((string Certificate, string Key) files)
-    {
-        var chain = new X509Certificate2Collection();
-        chain.ImportFromPem(files.Certificate);
-        var leaf = X509Certificate2.CreateFromPem(files.Certificate, files.Key);
-        return SslStreamCertificateContext.Create(leaf, chain, offline: true);
-    }
+    private static SslStreamCertificateContext Parse((string Certificate, string Key) files) =>
+        PemCertificates.CreateContext(files.Certificate, files.Key);
 
     private static bool IsUnusable(Exception failure) =>
         failure is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException;

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using GitOpsKafka.Network;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Ui.Login;
@@ -46,7 +47,8 @@ internal sealed class OidcOptionsValidator : IValidateOptions<OidcOptions>
     {
         try
         {
-            return OidcProvider.ParseCertificates(pem).Count > 0;
+            _ = PemCertificates.Parse(pem);
+            return true;
         }
         catch (CryptographicException)
         {

@@ -1,4 +1,3 @@
-using System.Security.Cryptography.X509Certificates;
 using GitOpsKafka.Network;
 using Microsoft.Extensions.Options;
 using Microsoft.IdentityModel.Protocols;
@@ -64,13 +63,6 @@ internal sealed class OidcProvider : IDisposable
     /// <summary>The cached endpoints and signing keys. A token with an unknown key triggers a refresh.</summary>
     public ConfigurationManager<OpenIdConnectConfiguration> Metadata { get; }
 
-    public static X509Certificate2Collection ParseCertificates(string pem)
-    {
-        var certificates = new X509Certificate2Collection();
-        certificates.ImportFromPem(pem);
-        return certificates;
-    }
-
     public static bool IsAcceptedAlgorithm(string algorithm) => Algorithms.Contains(algorithm, StringComparer.Ordinal);
 
     public TokenValidationParameters CreateValidation() =>
@@ -102,6 +94,8 @@ internal sealed class OidcProvider : IDisposable
     private static SocketsHttpHandler CreateHandler(string? caCertificate) =>
         HttpHandlers.Create(
             HttpClient.DefaultProxy,
-            string.IsNullOrEmpty(caCertificate) ? null : TrustAnchors.CreateOptions(ParseCertificates(caCertificate))
+            string.IsNullOrEmpty(caCertificate)
+                ? null
+                : TrustAnchors.CreateOptions(PemCertificates.Parse(caCertificate))
         );
 }

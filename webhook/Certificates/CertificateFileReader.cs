@@ -29,11 +29,9 @@ internal static class CertificateFileReader
             return current;
         try
         {
-            var certificate = X509Certificate2.CreateFromPem(certificates, key);
-            CheckValidityPeriod(certificate, certificateFile, now);
-            var chain = new X509Certificate2Collection();
-            chain.ImportFromPem(certificates);
-            return new LoadedCertificate(certificate, chain) { Digest = digest };
+            var loaded = new LoadedCertificate(certificates, key) { Digest = digest };
+            CheckValidityPeriod(loaded.Certificate, certificateFile, now);
+            return loaded;
         }
         catch (Exception exception) when (exception is CryptographicException or ArgumentException)
         {

@@ -1,19 +1,17 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
+using GitOpsKafka.Network;
 
 namespace GitOpsKafka.Webhook.Certificates;
 
 /// <summary>A certificate that is ready to be served. Immutable.</summary>
-/// <param name="certificate">The certificate with its private key.</param>
-/// <param name="chain">The intermediate certificates, in any order.</param>
-internal sealed class LoadedCertificate(X509Certificate2 certificate, X509Certificate2Collection chain)
+/// <param name="chainPem">The certificate, followed by its intermediate certificates in any order.</param>
+internal sealed class LoadedCertificate(string chainPem, string keyPem)
 {
-    public X509Certificate2 Certificate { get; } = certificate;
-
     /// <summary>The TLS context. It is built once, because building it for each handshake takes milliseconds.</summary>
-    public SslStreamCertificateContext Context { get; } =
-        // Offline mode prevents downloads of intermediates or revocation lists during a handshake.
-        SslStreamCertificateContext.Create(certificate, chain, offline: true);
+    public SslStreamCertificateContext Context { get; } = PemCertificates.CreateContext(chainPem, keyPem);
+
+    public X509Certificate2 Certificate => Context.TargetCertificate;
 
     /// <summary>The hash of the source files, or null if the certificate did not come from files.</summary>
     public string? Digest { get; init; }

@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using GitOpsKafka.Network;
 using k8s.Exceptions;
 
 namespace GitOpsKafka.Adapters.Kubernetes.Access;
@@ -70,14 +71,11 @@ internal static class ApiServerTls
 
     private static SslStreamCertificateContext ReadClientCertificate(string certificatePem, string keyPem)
     {
-        var chain = ReadCertificates(certificatePem, "client-certificate");
+        // A malformed certificate must not be reported as a wrong key.
+        _ = ReadCertificates(certificatePem, "client-certificate");
         try
         {
-            var leaf = X509Certificate2.CreateFromPem(certificatePem, keyPem);
-            // TLS on Windows cannot use a key that exists only in memory.
-            if (OperatingSystem.IsWindows())
-                leaf = X509CertificateLoader.LoadPkcs12(leaf.Export(X509ContentType.Pkcs12), password: null);
-            return SslStreamCertificateContext.Create(leaf, chain, offline: true);
+            return PemCertificates.CreateContext(certificatePem, keyPem);
         }
         catch (Exception failure) when (failure is CryptographicException or ArgumentException)
         {
@@ -90,18 +88,13 @@ internal static class ApiServerTls
 
     private static X509Certificate2Collection ReadCertificates(string pem, string field)
     {
-        var certificates = new X509Certificate2Collection();
         try
         {
-            certificates.ImportFromPem(pem);
+            return PemCertificates.Parse(pem);
         }
         catch (CryptographicException failure)
         {
-            throw new KubeConfigException($"{field} contains an invalid certificate: {failure.Message}", failure);
+            throw new KubeConfigException($"{field} contains no valid PEM certificate: {failure.Message}", failure);
         }
-
-        return certificates.Count > 0
-            ? certificates
-            : throw new KubeConfigException($"{field} contains no PEM certificate");
     }
 }

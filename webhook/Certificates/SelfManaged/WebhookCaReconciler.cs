@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography.X509Certificates;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
@@ -156,7 +155,7 @@ internal sealed class WebhookCaReconciler(
             expiresAt - start,
             start
         );
-        var usable = new LoadedCertificate(X509Certificate2.CreateFromPem(issued.ChainPem, issued.Key.Reveal()), []);
+        var usable = new LoadedCertificate(issued.ChainPem, issued.Key.Reveal());
         serving.Replace(usable);
         _served = issued.Certificate;
         logger.CertificateLoaded(usable.Certificate.Subject, usable.Certificate.Thumbprint, usable.NotAfter);
