@@ -158,14 +158,7 @@ public sealed class CertificateAuthority
 
     private static void AddCaExtensions(CertificateRequest request, int pathLength)
     {
-        request.CertificateExtensions.Add(
-            new X509BasicConstraintsExtension(
-                certificateAuthority: true,
-                hasPathLengthConstraint: true,
-                pathLength,
-                critical: true
-            )
-        );
+        request.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority(pathLength));
         request.CertificateExtensions.Add(
             new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, critical: true)
         );

@@ -79,14 +79,7 @@ public static class CertificateIssuer
             key,
             HashAlgorithmName.SHA256
         );
-        request.CertificateExtensions.Add(
-            new X509BasicConstraintsExtension(
-                certificateAuthority: false,
-                hasPathLengthConstraint: false,
-                0,
-                critical: true
-            )
-        );
+        request.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForEndEntity(critical: true));
         request.CertificateExtensions.Add(
             new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, critical: true)
         );
