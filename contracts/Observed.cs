@@ -4,7 +4,7 @@ namespace GitOpsKafka.Contracts;
 /// A value that was observed, or the reason why it could not be observed. An unknown value must not be treated as
 /// absent. A closed hierarchy. Immutable.
 /// </summary>
-public abstract record Observed<T>
+public closed record Observed<T>
 {
     public sealed record Known(T Value) : Observed<T>;
 

@@ -12,40 +12,9 @@ internal static class ServerCallJson
         new(ResourceJson.Options)
         {
             IgnoreReadOnlyProperties = true,
-            Converters =
-            {
-                new ObservedConverters(),
-                new FailureConverter(),
-                new KeyConverter<PartitionId>(),
-                new KeyConverter<QuotaEntity>(),
-            },
+            InferClosedTypePolymorphism = true,
+            Converters = { new FailureConverter(), new KeyConverter<PartitionId>(), new KeyConverter<QuotaEntity>() },
         };
-
-    private sealed class ObservedConverters : JsonConverterFactory
-    {
-        public override bool CanConvert(Type typeToConvert) =>
-            typeToConvert.IsGenericType && typeToConvert.GetGenericTypeDefinition() == typeof(Observed<>);
-
-        public override JsonConverter CreateConverter(Type typeToConvert, JsonSerializerOptions options)
-        {
-            var converter = typeof(ObservedConverter<>).MakeGenericType(typeToConvert.GenericTypeArguments);
-            return (JsonConverter)Activator.CreateInstance(converter)!;
-        }
-    }
-
-    private sealed class ObservedConverter<T> : JsonConverter<Observed<T>>
-    {
-        public override Observed<T>? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
-        {
-            var json = JsonElement.ParseValue(ref reader);
-            if (json.TryGetProperty("reason", out _))
-                return json.Deserialize<Observed<T>.Unknown>(options);
-            return json.Deserialize<Observed<T>.Known>(options);
-        }
-
-        public override void Write(Utf8JsonWriter writer, Observed<T> value, JsonSerializerOptions options) =>
-            JsonSerializer.Serialize(writer, value, value.GetType(), options);
-    }
 
     private sealed record Failure(bool IsRejection, string Message, string Server, int? Code, string? Reason);
 
