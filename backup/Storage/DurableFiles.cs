@@ -3,7 +3,7 @@ using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Storage;
 
-/// <summary>The file operations that a crash-safe, create-only write needs and that .NET does not offer.</summary>
+/// <summary>The file operations that a crash-safe, create-only write needs.</summary>
 internal static partial class DurableFiles
 {
     private const int NotPermitted = 1;
@@ -15,22 +15,27 @@ internal static partial class DurableFiles
     /// <remarks>On Unix, <c>File.Move</c> checks first and then renames, so two writers could both succeed.</remarks>
     public static bool TryPublish(string source, string target)
     {
-        if (OperatingSystem.IsWindows())
-            return TryMove(source, target);
-        if (Link(source, target) == 0)
+        try
+        {
+            if (OperatingSystem.IsWindows())
+                File.Move(source, target, overwrite: false);
+            else
+                File.CreateHardLink(path: target, pathToTarget: source);
             return true;
-
-        var error = Marshal.GetLastPInvokeError();
-        if (error is NotPermitted or NotSupported)
+        }
+        catch (IOException failure) when (failure.HResult == AlreadyExists || File.Exists(target))
+        {
+            return false;
+        }
+        catch (Exception failure) when (failure.GetBaseException().HResult is NotPermitted or NotSupported)
         {
             throw new BackupException(
                 BackupReasons.StorageUnsupported,
                 $"Failed to create {target}: its file system has no hard links, which create-only writes need. "
-                    + "Use a volume with a POSIX file system, such as ext4, XFS or NFS."
+                    + "Use a volume with a POSIX file system, such as ext4, XFS or NFS.",
+                failure
             );
         }
-
-        return error == AlreadyExists ? false : throw Failure(error);
     }
 
     /// <summary>Creates a folder and its parents, and makes their names durable.</summary>
@@ -43,7 +48,7 @@ internal static partial class DurableFiles
         SyncFolder(parent);
     }
 
-    /// <summary>Makes the names in a folder durable.</summary>
+    /// <summary>Makes the names in a folder durable. .NET cannot open a folder.</summary>
     public static void SyncFolder(string path)
     {
         if (OperatingSystem.IsWindows())
@@ -60,24 +65,7 @@ internal static partial class DurableFiles
             throw Failure(error);
     }
 
-    private static bool TryMove(string source, string target)
-    {
-        try
-        {
-            File.Move(source, target, overwrite: false);
-            return true;
-        }
-        catch (IOException) when (File.Exists(target))
-        {
-            return false;
-        }
-    }
-
     private static IOException Failure(int error) => new(Marshal.GetPInvokeErrorMessage(error), error);
-
-    [LibraryImport("libc", EntryPoint = "link", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
-    private static partial int Link(string source, string target);
 
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
