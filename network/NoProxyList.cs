@@ -48,17 +48,11 @@ public static class NoProxyList
         return hasPort ? (entry[..colon].Trim('[', ']'), entry[(colon + 1)..]) : (entry.Trim('[', ']'), null);
     }
 
-    // Go accepts a range with host bits, such as 10.96.0.1/12, so only the prefix is compared.
-    private static bool IsInRange(IPAddress address, string network, string prefix)
-    {
-        if (ParseAddress(network) is not { } start || start.AddressFamily != address.AddressFamily)
-            return false;
-        var expected = start.GetAddressBytes();
-        var actual = address.GetAddressBytes();
-        if (!int.TryParse(prefix, NumberStyles.None, null, out var bits) || bits > 8 * expected.Length)
-            return false;
-        return Enumerable.Range(0, bits).All(bit => ((expected[bit / 8] ^ actual[bit / 8]) & (0x80 >> (bit % 8))) == 0);
-    }
+    // Go accepts a range with host bits, such as 10.96.0.1/12, and so does IPNetwork.
+    private static bool IsInRange(IPAddress address, string network, string prefix) =>
+        ParseAddress(network) is { } start
+        && IPNetwork.TryParse($"{start}/{prefix}", out var range)
+        && range.Contains(address);
 
     private static IPAddress? ParseAddress(string text)
     {
