@@ -74,39 +74,24 @@ internal static class GaugeExposition
         CancellationToken cancellationToken
     )
     {
-        var text = new StringBuilder();
+        await using var text = new StreamWriter(stream, new UTF8Encoding(), ChunkLength, leaveOpen: true);
         foreach (var family in samples.GroupBy(sample => sample.Family.Name, StringComparer.Ordinal))
         {
-            text.Append(CultureInfo.InvariantCulture, $"# TYPE {family.Key} gauge\n");
-            text.Append(CultureInfo.InvariantCulture, $"# HELP {family.Key} {family.First().Family.Help}\n");
+            await text.WriteAsync($"# TYPE {family.Key} gauge\n", cancellationToken);
+            await text.WriteAsync($"# HELP {family.Key} {family.First().Family.Help}\n", cancellationToken);
             foreach (var sample in family)
-            {
-                Append(text, sample);
-                if (text.Length < ChunkLength)
-                    continue;
-                await stream.WriteAsync(Encoding.UTF8.GetBytes(text.ToString()), cancellationToken);
-                text.Clear();
-            }
+                await text.WriteAsync(Format(sample), cancellationToken);
         }
 
-        await stream.WriteAsync(Encoding.UTF8.GetBytes(text.ToString()), cancellationToken);
+        await text.FlushAsync(cancellationToken);
         await stream.WriteAsync(exported, cancellationToken);
     }
 
-    private static void Append(StringBuilder text, GaugeSample sample)
+    private static string Format(GaugeSample sample)
     {
-        text.Append(sample.Family.Name).Append('{');
-        for (var index = 0; index < sample.LabelValues.Count; index++)
-        {
-            if (index > 0)
-                text.Append(',');
-            text.Append(sample.Family.Labels[index])
-                .Append("=\"")
-                .Append(Escape(sample.LabelValues[index]))
-                .Append('"');
-        }
-
-        text.Append(CultureInfo.InvariantCulture, $"}} {sample.Value}\n");
+        var pairs = sample.Family.Labels.Zip(sample.LabelValues, (name, value) => $"{name}=\"{Escape(value)}\"");
+        var labels = string.Join(',', pairs);
+        return string.Create(CultureInfo.InvariantCulture, $"{sample.Family.Name}{{{labels}}} {sample.Value}\n");
     }
 
     private static string Escape(string value) =>
