@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Cli.Output;
@@ -7,7 +8,7 @@ namespace GitOpsKafka.Cli.Output;
 /// delimiter is longer than every run of backticks in the text, so the text cannot end it
 /// (https://spec.commonmark.org/0.31.2/#code-spans). Pure.
 /// </summary>
-internal static class MarkdownText
+internal static partial class MarkdownText
 {
     private const int MaxLineLength = 500;
 
@@ -36,16 +37,9 @@ internal static class MarkdownText
         return line[..(char.IsLowSurrogate(line[MaxLineLength]) ? MaxLineLength - 1 : MaxLineLength)] + "…";
     }
 
-    private static int LongestRun(string text)
-    {
-        var longest = 0;
-        var run = 0;
-        foreach (var character in text)
-        {
-            run = character == '`' ? run + 1 : 0;
-            longest = Math.Max(longest, run);
-        }
+    private static int LongestRun(string text) =>
+        Backticks().Matches(text).Select(run => run.Length).DefaultIfEmpty().Max();
 
-        return longest;
-    }
+    [GeneratedRegex("`+")]
+    private static partial Regex Backticks();
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 using System.Text.Unicode;
 using GitOpsKafka.Contracts;
 
@@ -9,7 +10,7 @@ namespace GitOpsKafka.Kafka.Connections;
 /// Reads the properties file of a Java client or of a librdkafka client. Thread-safe. Source: the documentation of
 /// <c>java.util.Properties.load</c>.
 /// </summary>
-public static class ClientPropertiesFile
+public static partial class ClientPropertiesFile
 {
     private static readonly char[] Blanks = [' ', '\t', '\f'];
 
@@ -71,34 +72,17 @@ public static class ClientPropertiesFile
         return (line[..end], rest is ['=' or ':', ..] ? rest[1..].TrimStart(Blanks) : rest);
     }
 
-    private static string Unescape(string text, string place)
-    {
-        var result = new StringBuilder(text.Length);
-        for (var index = 0; index < text.Length; index++)
-        {
-            if (text[index] != '\\' || index + 1 == text.Length)
-            {
-                result.Append(text[index]);
-                continue;
-            }
-
-            var escape = text[++index];
-            result.Append(
-                escape switch
+    private static string Unescape(string text, string place) =>
+        Escape()
+            .Replace(text, match => match.Value[1] switch
                 {
-                    't' => '\t',
-                    'n' => '\n',
-                    'r' => '\r',
-                    'f' => '\f',
-                    'u' => ParseCodeUnit(text.AsSpan(index + 1), place),
-                    _ => escape,
-                }
-            );
-            index += escape == 'u' ? 4 : 0;
-        }
-
-        return result.ToString();
-    }
+                    't' => "\t",
+                    'n' => "\n",
+                    'r' => "\r",
+                    'f' => "\f",
+                    'u' => ParseCodeUnit(match.ValueSpan[2..], place).ToString(),
+                    _ => match.Value[1..],
+                });
 
     private static char ParseCodeUnit(ReadOnlySpan<char> digits, string place) =>
         digits.Length >= 4
@@ -108,4 +92,7 @@ public static class ClientPropertiesFile
                 ConnectionFailure.InvalidConnection,
                 $@"{place}: \u must be followed by four hexadecimal digits; write a backslash as \\"
             );
+
+    [GeneratedRegex(@"\\(?:u.{0,4}|.)")]
+    private static partial Regex Escape();
 }

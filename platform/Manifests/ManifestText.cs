@@ -64,7 +64,7 @@ internal static partial class ManifestText
                 + "remove it, or write it as an escape in double quotes";
             errors.Add(PositionOf(text, index, firstLine), YamlRules.Character, message);
         }
-        else if (IndexOfLoneCarriageReturn(text) is >= 0 and var lineEnd)
+        else if (LoneCarriageReturn().Match(text) is { Success: true, Index: var lineEnd })
         {
             const string Message =
                 "a carriage return (U+000D) ends this line; save the file with LF or CRLF line endings";
@@ -110,26 +110,18 @@ internal static partial class ManifestText
         return text;
     }
 
-    /// <summary>
-    /// Returns the index of the first carriage return without a line feed, or -1. It ends a line in YAML but not in
-    /// most editors, so reported line numbers would be wrong.
-    /// </summary>
-    private static int IndexOfLoneCarriageReturn(string text)
-    {
-        for (var index = text.IndexOf('\r'); index >= 0; index = text.IndexOf('\r', index + 1))
-        {
-            if (index + 1 == text.Length || text[index + 1] != '\n')
-                return index;
-        }
-
-        return -1;
-    }
-
     private static TextPosition PositionOf(string text, int index, int firstLine)
     {
         var before = text.AsSpan(0, index);
         return new TextPosition(before.Count('\n') + firstLine, index - before.LastIndexOf('\n'));
     }
+
+    /// <summary>
+    /// Matches a carriage return without a line feed. It ends a line in YAML but not in most editors, so reported line
+    /// numbers would be wrong.
+    /// </summary>
+    [GeneratedRegex(@"\r(?!\n)")]
+    private static partial Regex LoneCarriageReturn();
 
     [GeneratedRegex(@"^(?<at><{7}|>{7}|={7})( |\r?$)", RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
     private static partial Regex ConflictMarker();
