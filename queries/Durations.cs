@@ -35,9 +35,7 @@ public static class Durations
     {
         if (GoDuration.TryParse(text) is { } age)
             return age < now - DateTimeOffset.UnixEpoch ? now - age : null;
-        return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
-            ? time
-            : null;
+        return TimeText.TryParse(text);
     }
 
     private static string TwoUnits(int large, string largeUnit, int small, string smallUnit) =>

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Platform.BackupProtocol;
@@ -112,9 +111,8 @@ internal sealed class RestoreOptions(Command command)
 
     // A relative time is not accepted, because the repeated command would not resume the same restore.
     private static DateTimeOffset ParseTime(string text) =>
-        DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
-            ? time
-            : throw new CommandException($"--at-time {text}: expected a timestamp such as 2026-03-01T12:00:00Z");
+        TimeText.TryParse(text)
+        ?? throw new CommandException($"--at-time {text}: expected a timestamp such as 2026-03-01T12:00:00Z");
 
     private RestorePoint ReadPoint()
     {

@@ -40,9 +40,9 @@ public sealed record Approval(string Result, DateTimeOffset End)
     {
         if (value?.Split(Separator, StringSplitOptions.TrimEntries) is not [{ Length: > 0 } result, var end])
             return null;
-        if (TryParseTime(end, DateFormat) is { Year: < 9999 } date)
+        if (TimeText.TryParseExact(end, DateFormat) is { Year: < 9999 } date)
             return new Approval(result, date.AddDays(1));
-        return TryParseTime(end, TimeFormat) is { } time ? new Approval(result, time) : null;
+        return TimeText.TryParseExact(end, TimeFormat) is { } time ? new Approval(result, time) : null;
     }
 
     /// <summary>Returns the approval in the annotations of a live object, or null.</summary>
@@ -82,15 +82,4 @@ public sealed record Approval(string Result, DateTimeOffset End)
     public override string ToString() => Result + Separator + DeletionDelays.Format(End);
 
     private static string[] PartsOf(string result) => result.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-
-    private static DateTimeOffset? TryParseTime(string text, string format) =>
-        DateTimeOffset.TryParseExact(
-            text,
-            format,
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.AssumeUniversal,
-            out var time
-        )
-            ? time
-            : null;
 }

@@ -21,14 +21,7 @@ public static class CertificateAnnotations
 
     /// <returns><see cref="DateTimeOffset.MinValue"/> if the Secret has no valid annotation.</returns>
     public static DateTimeOffset ReadTrustedSince(KubeObject? secret) =>
-        DateTimeOffset.TryParse(
-            secret?.Annotation(TrustedSince),
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.AssumeUniversal,
-            out var since
-        )
-            ? since
-            : DateTimeOffset.MinValue;
+        TimeText.TryParse(secret?.Annotation(TrustedSince)) ?? DateTimeOffset.MinValue;
 
     /// <summary>Formats a time for these annotations.</summary>
     public static string FormatTime(DateTimeOffset time) =>

@@ -47,14 +47,7 @@ internal sealed record EventAttributes(
             : throw new FormatException($"attribute {name} is missing, empty or not a string");
 
     private static DateTimeOffset ReadTime(string text) =>
-        DateTimeOffset.TryParse(
-            text,
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal,
-            out var time
-        )
-            ? time
-            : throw new FormatException("time is not an RFC 3339 timestamp");
+        TimeText.TryParse(text)?.ToUniversalTime() ?? throw new FormatException("time is not an RFC 3339 timestamp");
 
     private static long ReadSequence(string text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var sequence) && sequence > 0

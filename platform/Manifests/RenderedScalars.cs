@@ -77,15 +77,7 @@ public static partial class RenderedScalars
             : ParseTime(scalar.Text)?.ToString("O", CultureInfo.InvariantCulture) ?? scalar.Text;
 
     private static DateTimeOffset? ParseTime(string text) =>
-        Timestamp().IsMatch(text)
-        && DateTimeOffset.TryParse(
-            text.ToUpperInvariant(),
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.AssumeUniversal,
-            out var time
-        )
-            ? time
-            : null;
+        Timestamp().IsMatch(text) ? TimeText.TryParse(text.ToUpperInvariant()) : null;
 
     private static ILookup<string, Value> ReadOutput(byte[] output)
     {

@@ -83,14 +83,7 @@ public static class DeletionDelays
     {
         // A time without a zone is rejected, because the user's zone is unknown.
         string[] formats = ["yyyy-MM-dd'T'HH:mm:ss.FFFFFFF'Z'", "yyyy-MM-dd'T'HH:mm:ss.FFFFFFFzzz"];
-        var isValid = DateTimeOffset.TryParseExact(
-            text,
-            formats,
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.AssumeUniversal,
-            out var deadline
-        );
-        return isValid ? deadline : null;
+        return TimeText.TryParseExact(text, formats);
     }
 
     /// <summary>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using GitOpsKafka.Adapters.Leases;
 using GitOpsKafka.Platform.Objects;
@@ -96,15 +95,13 @@ public static class ProcessFindings
             Remedy = "Restore the event topic (see 'gitopskafka docs troubleshooting.md#events-stay-in-the-spool').",
         };
 
-    private static DateTimeOffset? RenewedAt(KubeObject lease) => Parse(lease.At("spec", "renewTime")?.GetString());
+    private static DateTimeOffset? RenewedAt(KubeObject lease) =>
+        TimeText.TryParse(lease.At("spec", "renewTime")?.GetString());
 
     private static TimeSpan DurationOf(KubeObject lease) =>
         lease.At("spec", "leaseDurationSeconds") is { ValueKind: JsonValueKind.Number } seconds
             ? TimeSpan.FromSeconds(seconds.GetInt32())
             : TimeSpan.Zero;
-
-    private static DateTimeOffset? Parse(string? text) =>
-        DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var time) ? time : null;
 
     /// <summary>The last sign of life of a process, which is identified by the name of its own Lease.</summary>
     private sealed record Sign(

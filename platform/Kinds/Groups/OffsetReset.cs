@@ -56,16 +56,7 @@ public sealed record TopicReset
     public IReadOnlyDictionary<string, long>? Offsets { get; init; }
 
     /// <summary>Returns the time in <see cref="To"/>, or null if it is none. A time needs a zone.</summary>
-    public DateTimeOffset? ParseTime() =>
-        DateTimeOffset.TryParseExact(
-            To,
-            TimeFormats,
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.AssumeUniversal,
-            out var time
-        )
-            ? time
-            : null;
+    public DateTimeOffset? ParseTime() => TimeText.TryParseExact(To, TimeFormats);
 
     /// <summary>Returns the number that a key of <see cref="Offsets"/> stands for, or null if it is none.</summary>
     public static int? ParsePartition(string key) =>

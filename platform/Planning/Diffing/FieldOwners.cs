@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -61,10 +60,7 @@ public static class FieldOwners
         ManagedFields
             .WithTimes(live)
             .Where(entry => OwnedPaths.Overlap(entry, live.Key.Type, path))
-            .Select(entry => entry.Text("time"))
-            .Max(text =>
-                DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var time) ? time : (DateTimeOffset?)null
-            );
+            .Max(entry => TimeText.TryParse(entry.Text("time")));
 
     /// <summary>
     /// Returns whether another field manager also owns the field, so that it would remain if the given manager released

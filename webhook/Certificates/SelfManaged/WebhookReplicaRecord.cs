@@ -1,5 +1,5 @@
-using System.Globalization;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Webhook.Certificates.SelfManaged;
 
@@ -20,13 +20,7 @@ internal sealed record WebhookReplicaRecord(string Name, string CaKeyId, DateTim
 
     /// <returns>Null for an invalid line. The replica then writes its record again.</returns>
     public static WebhookReplicaRecord? Parse(string line) =>
-        line.Split(' ') is [var name, var caKeyId, var expiresAt]
-        && DateTimeOffset.TryParse(
-            expiresAt,
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.AssumeUniversal,
-            out var time
-        )
+        line.Split(' ') is [var name, var caKeyId, var expiresAt] && TimeText.TryParse(expiresAt) is { } time
             ? new WebhookReplicaRecord(name, caKeyId, time)
             : null;
 

@@ -83,15 +83,9 @@ public static class RotationSecrets
     private static ReplacedCredential? ReadPrevious(KafkaUser user, KubeObject secret)
     {
         var name = secret.Annotation(MetadataKeys.PreviousUserName);
-        var hasTime = DateTimeOffset.TryParseExact(
-            secret.Annotation(MetadataKeys.RotatedAt),
-            TimeFormat,
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.AssumeUniversal,
-            out var replacedAt
-        );
-        return hasTime && replacedAt.Year <= MaxYear && RotationNames.IsNameOf(user.UserName, name)
-            ? new ReplacedCredential(name!, replacedAt)
+        var replacedAt = TimeText.TryParseExact(secret.Annotation(MetadataKeys.RotatedAt), TimeFormat);
+        return replacedAt is { Year: <= MaxYear } && RotationNames.IsNameOf(user.UserName, name)
+            ? new ReplacedCredential(name!, replacedAt.Value)
             : null;
     }
 
