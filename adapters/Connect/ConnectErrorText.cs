@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Adapters.Connect;
 
@@ -153,7 +154,7 @@ internal static partial class ConnectErrorText
     {
         // The cut may split a password in a URL. The appended "@" makes the pattern match the part before the cut.
         var redacted = Password().Replace(text.Length <= MaxScannedLength ? text : $"{Scanned(text)}@", Redacted);
-        return redacted.Length <= MaxMessageLength ? redacted : redacted[..MaxMessageLength] + "…";
+        return Print.Truncate(redacted, MaxMessageLength);
     }
 
     [GeneratedRegex(@"(?<=://[^/@:\s]*:)\S+(?=@)|(?<=password=)[^&;\s]+", RegexOptions.IgnoreCase)]

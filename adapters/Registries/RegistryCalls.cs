@@ -5,6 +5,7 @@ using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Adapters.Registries;
 
@@ -34,8 +35,7 @@ internal sealed class RegistryCalls(Func<CancellationToken, Task<HttpClient>> co
 
     public static string PathOf(string subject) => $"subjects/{PathSegment.Of(subject)}";
 
-    public static string Truncate(string message) =>
-        message.Length > MaxMessageLength ? $"{message[..MaxMessageLength]}…" : message;
+    public static string Truncate(string message) => Print.Truncate(message, MaxMessageLength);
 
     public static ServerApiException Failure(
         bool isRejection,

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Output;
 
@@ -29,13 +30,7 @@ internal static partial class MarkdownText
     }
 
     /// <summary>Escapes line breaks and control characters, and truncates a long line.</summary>
-    private static string ToLine(string text)
-    {
-        var line = TerminalText.Escape(text);
-        if (line.Length <= MaxLineLength)
-            return line;
-        return line[..(char.IsLowSurrogate(line[MaxLineLength]) ? MaxLineLength - 1 : MaxLineLength)] + "…";
-    }
+    private static string ToLine(string text) => Print.Truncate(TerminalText.Escape(text), MaxLineLength);
 
     private static int LongestRun(string text) =>
         Backticks().Matches(text).Select(run => run.Length).DefaultIfEmpty().Max();

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Text.Json;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.CrdSchemas;
 
@@ -84,11 +85,5 @@ internal static class SchemaMessages
         return server.ContainsAny(':', '/') && !server.StartsWith("sha256:", StringComparison.Ordinal);
     }
 
-    private static string Truncate(string text) =>
-        text.Length <= MaxShownLength
-            ? text
-            : string.Concat(
-                text.AsSpan(0, char.IsHighSurrogate(text[MaxShownLength - 1]) ? MaxShownLength - 1 : MaxShownLength),
-                "…"
-            );
+    private static string Truncate(string text) => Print.Truncate(text, MaxShownLength);
 }

@@ -172,8 +172,8 @@ public static class PlanPrinter
         {
             null => "absent",
             { ValueKind: JsonValueKind.String } text => Print(text.GetString()!),
-            { ValueKind: JsonValueKind.Object } entry => Truncate(ToReadableJson(entry), MaxObjectLength),
-            { } other => Truncate(ToReadableJson(other), MaxValueLength),
+            { ValueKind: JsonValueKind.Object } entry => Rules.Print.Truncate(ToReadableJson(entry), MaxObjectLength),
+            { } other => Rules.Print.Truncate(ToReadableJson(other), MaxValueLength),
         };
 
     private static string Print(string text) =>
@@ -189,7 +189,4 @@ public static class PlanPrinter
             ? JsonSerializer.Serialize(value, ResourceJson.RelaxedEscaping)
             : json;
     }
-
-    private static string Truncate(string json, int maxLength) =>
-        json.Length <= maxLength ? json : json[..maxLength] + "…";
 }

@@ -73,6 +73,16 @@ public static class Print
     public static string Count(int count, string noun) =>
         $"{count} {(count == 1 ? noun : noun.EndsWith('y') ? $"{noun[..^1]}ies" : $"{noun}s")}";
 
+    /// <summary>Returns the text, or its beginning and an ellipsis. It does not split a surrogate pair.</summary>
+    /// <param name="maxLength">The number of characters to keep, without the ellipsis.</param>
+    public static string Truncate(string text, int maxLength)
+    {
+        if (text.Length <= maxLength)
+            return text;
+        var length = char.IsHighSurrogate(text[maxLength - 1]) ? maxLength - 1 : maxLength;
+        return string.Concat(text.AsSpan(0, length), "…");
+    }
+
     /// <summary>Lists at most <paramref name="max"/> items and counts the rest, as in <c>a, b and 3 more</c>.</summary>
     public static string List<T>(IEnumerable<T> items, int max)
     {

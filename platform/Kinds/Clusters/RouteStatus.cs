@@ -2,6 +2,7 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
 
@@ -83,6 +84,6 @@ internal static class RouteStatus
     private static string Explain(JsonElement condition)
     {
         var text = $"{condition.Text("reason")}: {condition.Text("message")}".Trim(':', ' ').ReplaceLineEndings(" ");
-        return text.Length <= MaxMessageLength ? text : $"{text[..MaxMessageLength]}…";
+        return Print.Truncate(text, MaxMessageLength);
     }
 }

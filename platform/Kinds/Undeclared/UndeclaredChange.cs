@@ -2,6 +2,7 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Undeclared;
 
@@ -49,8 +50,7 @@ public sealed record UndeclaredChange(string? Resource, IReadOnlyList<Undeclared
     private static JsonElement? ToJson(string? text) =>
         text is null ? null : JsonSerializer.SerializeToElement(Truncate(text));
 
-    private static string Truncate(string text) =>
-        text.Length <= MaxTextLength ? text : $"{string.Concat(text.EnumerateRunes().Take(MaxTextLength))}…";
+    private static string Truncate(string text) => Print.Truncate(text, MaxTextLength);
 
     private ResourceKey? FindResource(ResourceKey server, ObservedState observed) =>
         ResourceKey.TryParse(Resource, out var key)

@@ -3,6 +3,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Queries.History.Index;
@@ -82,11 +83,11 @@ internal sealed record ChangeItems(int MaxLines, int MaxTextLength)
         return item with
         {
             Reason = summary.Cause is { Kind: "automatic", Reason: { } reason }
-                ? ShortText.Of(reason, MaxTextLength)
+                ? Print.Truncate(reason, MaxTextLength)
                 : null,
-            Remark = summary.Remark is { } remark ? ShortText.Of(remark, Math.Max(MaxTextLength, 1000)) : null,
+            Remark = summary.Remark is { } remark ? Print.Truncate(remark, Math.Max(MaxTextLength, 1000)) : null,
             Block = summary.BlockReason is { } block
-                ? new BlockReason(block.Code, ShortText.Of(block.Explanation, Math.Max(MaxTextLength, 1000)))
+                ? new BlockReason(block.Code, Print.Truncate(block.Explanation, Math.Max(MaxTextLength, 1000)))
                 : null,
             Progress = step is null ? null : new ChangeStep(step.Step, step.Done, step.Total),
             IsPaused = item.State == ChangeState.Running && step?.Pause is { Until: null },
@@ -97,7 +98,7 @@ internal sealed record ChangeItems(int MaxLines, int MaxTextLength)
             [
                 .. summary
                     .Effects.Take(MaxLines)
-                    .Select(effect => effect with { Summary = ShortText.Of(effect.Summary, MaxTextLength) }),
+                    .Select(effect => effect with { Summary = Print.Truncate(effect.Summary, MaxTextLength) }),
             ],
             OmittedEffects = Math.Max(0, summary.Effects.Length - MaxLines),
             Warnings = Shorten(summary.Warnings),
@@ -106,13 +107,13 @@ internal sealed record ChangeItems(int MaxLines, int MaxTextLength)
     }
 
     private ImmutableArray<string> Shorten(ImmutableArray<string> messages) =>
-        [.. messages.Take(MaxLines).Select(message => ShortText.Of(message, Math.Max(MaxTextLength, 1000)))];
+        [.. messages.Take(MaxLines).Select(message => Print.Truncate(message, Math.Max(MaxTextLength, 1000)))];
 
     private string? Format(JsonElement? value) =>
         value switch
         {
             null => null,
-            { ValueKind: JsonValueKind.String } text => ShortText.Of(text.GetString()!, MaxTextLength),
-            { } other => ShortText.Of(JsonSerializer.Serialize(other, Readable), MaxTextLength),
+            { ValueKind: JsonValueKind.String } text => Print.Truncate(text.GetString()!, MaxTextLength),
+            { } other => Print.Truncate(JsonSerializer.Serialize(other, Readable), MaxTextLength),
         };
 }

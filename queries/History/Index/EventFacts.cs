@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Queries.History.Index;
@@ -235,5 +236,5 @@ internal sealed record EventFacts(ulong Id, DateTimeOffset Time, string Type, Re
     private static string? Join(ImmutableArray<string> managers) =>
         managers.IsEmpty ? null : Truncate(string.Join(", ", managers));
 
-    private static string Truncate(string text) => ShortText.Of(text, MaxTextLength);
+    private static string Truncate(string text) => Print.Truncate(text, MaxTextLength);
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Queries.History.Index;
@@ -22,7 +23,7 @@ internal static class EventItems
             table.Types[row.Type]!,
             level,
             table.Resources[row.Resource],
-            ShortText.Of(text, maxTextLength)
+            Print.Truncate(text, maxTextLength)
         )
         {
             Person = ShortText.NameOf(table.Persons[table.PersonOf(row)]),

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.AuditCheckpoints;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History.Index;
@@ -56,7 +57,7 @@ public sealed class VerificationQuery(AuditIndex index, VerificationMonitor moni
             result.Checkpoint,
             time.GetUtcNow() - result.Checkpoint?.SignedAt > AuditCheckpoint.RefreshInterval * 3,
             findings.Map(finding => new FindingItem(
-                ShortText.Of(finding.Describe(), MaxFindingLength),
+                Print.Truncate(finding.Describe(), MaxFindingLength),
                 finding.IsTampering
             )),
             result.OmittedFindings,
