@@ -1,4 +1,5 @@
 using System.Globalization;
+using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Queries;
 
 namespace GitOpsKafka.Ui;
@@ -8,8 +9,6 @@ public static class Format
 {
     public const string Unknown = "–";
 
-    private static readonly string[] ByteUnits = ["B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"];
-
     /// <summary>Formats a number with thousands separators: <c>12,345</c>.</summary>
     public static string Number(long? value) => value?.ToString("N0", CultureInfo.InvariantCulture) ?? Unknown;
 
@@ -17,16 +16,7 @@ public static class Format
     public static string Count(long value, string noun) => $"{Number(value)} {noun}{(value == 1 ? "" : "s")}";
 
     /// <summary>Formats a size in binary units: <c>1.5 GiB</c>.</summary>
-    public static string Bytes(long? bytes)
-    {
-        if (bytes is null)
-            return Unknown;
-        var value = (double)bytes.Value;
-        var unit = 0;
-        for (; Math.Abs(value) >= 1024; unit++)
-            value /= 1024;
-        return string.Create(CultureInfo.InvariantCulture, $"{value:0.#} {ByteUnits[unit]}");
-    }
+    public static string Bytes(long? bytes) => bytes is { } known ? ByteSize.Format(known) : Unknown;
 
     /// <summary>
     /// Formats a percentage with up to three decimals. It rounds down, so that an outage never appears as 100%.

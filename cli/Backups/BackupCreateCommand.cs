@@ -3,6 +3,7 @@ using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Rules;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -79,7 +80,7 @@ internal sealed class BackupCreateCommand(Command command, CliServices services,
     {
         var point = result.Checkpoint is { } checkpoint ? $"checkpoint {checkpoint.Sequence}" : "no recovery point";
         var counts = $"{Print.Count(result.Topics, "topic")}, {Print.Count(result.Groups, "group")}";
-        var added = $"new records: {result.Records}, {BackupLines.Size(result.Bytes)}";
+        var added = $"new records: {result.Records}, {ByteSize.Format(result.Bytes)}";
         return StyledLine.Of(
             ($"stored {point} in {result.Location} ({counts}, {added}): ", Tone.Plain),
             result.Complete ? ("complete", Tone.Success) : ("NOT complete", Tone.Error)

@@ -1,6 +1,7 @@
 using GitOpsKafka.Backup.Verification;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Backups;
@@ -21,9 +22,9 @@ internal static class BackupLines
             ),
             ("Topics", checkpoint => checkpoint.Topics.ToString()),
             ("Records", checkpoint => checkpoint.Records.ToString()),
-            ("Size", checkpoint => Size(checkpoint.Bytes)),
+            ("Size", checkpoint => ByteSize.Format(checkpoint.Bytes)),
             ("Total Records", checkpoint => checkpoint.TotalRecords.ToString()),
-            ("Total Size", checkpoint => Size(checkpoint.TotalBytes))
+            ("Total Size", checkpoint => ByteSize.Format(checkpoint.TotalBytes))
         );
 
     public static IEnumerable<StyledLine> Topics(IEnumerable<ListedTopic> topics) =>
@@ -37,7 +38,7 @@ internal static class BackupLines
                 topic.Current ? new StyledText("current", Tone.Success) : new StyledText("removed", Tone.Warning)
             ),
             ("Records", topic => topic.Records?.ToString() ?? "<unknown>"),
-            ("Size", topic => topic.Bytes is { } bytes ? Size(bytes) : "<unknown>")
+            ("Size", topic => topic.Bytes is { } bytes ? ByteSize.Format(bytes) : "<unknown>")
         );
 
     public static string Summary(BackupListDocument backup)
@@ -73,21 +74,10 @@ internal static class BackupLines
             : Print.Count(report.Findings.Count, "finding");
         var result = report.IsIntact ? "intact" : $"NOT intact, {problems}";
         return StyledLine.Of(
-            ($"{counts} ({Size(report.Bytes)}, {depth}): ", Tone.Plain),
+            ($"{counts} ({ByteSize.Format(report.Bytes)}, {depth}): ", Tone.Plain),
             (result, report.IsIntact ? Tone.Success : Tone.Error)
         );
     }
-
-    /// <summary>Formats a size, such as <c>512 B</c> or <c>1.5 GiB</c>.</summary>
-    public static string Size(long bytes) =>
-        bytes switch
-        {
-            < 1L << 10 => $"{bytes} B",
-            < 1L << 20 => $"{bytes / (double)(1L << 10):0.0} KiB",
-            < 1L << 30 => $"{bytes / (double)(1L << 20):0.0} MiB",
-            < 1L << 40 => $"{bytes / (double)(1L << 30):0.0} GiB",
-            _ => $"{bytes / (double)(1L << 40):0.0} TiB",
-        };
 
     private static string Time(DateTimeOffset time) => $"{time.UtcDateTime:yyyy-MM-ddTHH:mm:ssZ}";
 

@@ -1,6 +1,7 @@
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries;
 
@@ -17,7 +18,7 @@ internal static class RestoreLines
             ("Checkpoint", topic => $"{topic.Checkpoint}"),
             ("Partitions", topic => $"{topic.Partitions}"),
             ("Records", topic => $"{topic.Records}"),
-            ("Size", topic => BackupLines.Size(topic.Bytes)),
+            ("Size", topic => ByteSize.Format(topic.Bytes)),
             ("Expiring", topic => new StyledText(
                 $"{topic.ExpiringRecords}",
                 topic.ExpiringRecords > 0 ? Tone.Warning : Tone.Plain
@@ -58,5 +59,5 @@ internal static class RestoreLines
 
     private static string Amounts(int topics, long records, long bytes, int groups) =>
         $"{Print.Count(topics, "topic")}, {records} {(records == 1 ? "record" : "records")} "
-        + $"({BackupLines.Size(bytes)}), {Print.Count(groups, "group")}";
+        + $"({ByteSize.Format(bytes)}), {Print.Count(groups, "group")}";
 }
