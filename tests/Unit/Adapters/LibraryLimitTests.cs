@@ -6,7 +6,7 @@ using YamlDotNet.Core;
 
 namespace GitOpsKafka.Tests.Unit.Adapters;
 
-/// <summary>Checks the reasons of decision 0071. If one fails after an update, the library may now serve.</summary>
+/// <summary>Checks the reasons of decisions 0071 and 0082. After a failure, the library may now serve.</summary>
 public sealed class LibraryLimitTests
 {
     [Fact]
@@ -35,6 +35,22 @@ public sealed class LibraryLimitTests
         Assert.Equal("https://api.test", cluster.Server);
         Assert.DoesNotContain("proxy.test", KubernetesYaml.Serialize(cluster), StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void KubernetesClient_cannot_resume_or_filter_a_generic_watch() =>
+        Assert.Equal(
+            "onError cancel",
+            string.Join(
+                ' ',
+                typeof(GenericClient).GetMethod("WatchAsync")!.GetParameters().Select(parameter => parameter.Name)
+            )
+        );
+
+    [Fact]
+    public void KubernetesClient_has_no_asynchronous_read_of_a_forwarded_port() =>
+        Assert.DoesNotContain(typeof(MuxedStream).GetMethods(), method =>
+            method.Name == nameof(Stream.ReadAsync) && method.DeclaringType == typeof(MuxedStream)
+        );
 
     [Fact]
     public void System_CommandLine_reads_a_configuration_key_as_the_value_of_an_option()
