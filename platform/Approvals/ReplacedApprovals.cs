@@ -6,12 +6,11 @@ namespace GitOpsKafka.Platform.Approvals;
 /// <summary>Names the replacement of a way to say yes that a manifest may still contain. Pure.</summary>
 internal static class ReplacedApprovals
 {
-    /// <param name="name">The key of an annotation, or the name of an unknown field.</param>
+    /// <param name="name">The key of an annotation.</param>
     /// <returns>Null if the name has no replacement.</returns>
-    public static string? FindRemedy(string name, string? value = null) =>
+    public static string? FindRemedy(string name, string? value) =>
         name switch
         {
-            "acknowledgeDataLoss" => "remove it, because every change that destroys records now needs an approval",
             MetadataKeys.Prefix + "acknowledge-data-loss" =>
                 $"remove it; to approve a loss, add the {MetadataKeys.Approve} line that 'gitopskafka plan' prints",
             MetadataKeys.Prefix + "delete" =>

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rules;
 
@@ -14,6 +13,14 @@ public sealed class SchemaCheck
 {
     /// <summary>The maximum number of known fields to list when an unknown field resembles none of them.</summary>
     private const int MaxListedFields = 16;
+
+    /// <summary>The remedies for unknown fields that are not typos, because users know them from elsewhere.</summary>
+    private static readonly Dictionary<string, string> Remedies = new(StringComparer.Ordinal)
+    {
+        ["acknowledgeDataLoss"] = "remove it, because every change that destroys records now needs an approval",
+        ["cors"] = "remove it, because a REST proxy allows requests from all origins, without cookies",
+        ["maxInstances"] = "remove it, because a REST proxy cannot limit the number of consumer instances",
+    };
 
     private readonly ImmutableArray<Violation>.Builder _violations = ImmutableArray.CreateBuilder<Violation>();
 
@@ -98,7 +105,7 @@ public sealed class SchemaCheck
 
     private static string DescribeUnknownField(SchemaNode.Object schema, string name)
     {
-        if (ReplacedApprovals.FindRemedy(name) is { } remedy)
+        if (Remedies.TryGetValue(name, out var remedy))
             return $"unknown field {SchemaMessages.Quote(name)}; {remedy}";
         var known = schema
             .Properties.Where(property => property.Node is not SchemaNode.Forbidden)

@@ -27,7 +27,7 @@ public abstract class StatelessKindDefinition<TResource>(string plural)
     public PodGroup[] PodGroupsOf(Resource resource)
     {
         var pods = PodsOf((TResource)resource);
-        return [new PodGroup(FieldPath.Spec, pods.Resources, pods.Template) { Jvm = pods.Jvm }];
+        return [new PodGroup(FieldPath.Spec, pods.Resources, pods.Template) { Jvm = JvmOf((TResource)resource) }];
     }
 
     public DriftDetection? DriftDetectionOf(Resource resource) => PodsOf((TResource)resource).DriftDetection;
@@ -58,6 +58,9 @@ public abstract class StatelessKindDefinition<TResource>(string plural)
 
     /// <summary>Returns the spec of the resource.</summary>
     protected abstract StatelessPods PodsOf(TResource resource);
+
+    /// <summary>Returns the JVM options of the pods, or null if they have none.</summary>
+    protected virtual JvmOptions? JvmOf(TResource resource) => null;
 
     /// <summary>Returns a copy of the resource with another <c>spec.replicas</c>.</summary>
     protected abstract TResource WithPodCount(TResource resource, int replicas);

@@ -112,6 +112,8 @@ public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>, IHeldKi
 
     protected override StatelessPods PodsOf(KafkaConnect resource) => resource.Spec;
 
+    protected override JvmOptions? JvmOf(KafkaConnect resource) => resource.Spec.Jvm;
+
     protected override KafkaConnect WithPodCount(KafkaConnect resource, int replicas) =>
         resource with
         {

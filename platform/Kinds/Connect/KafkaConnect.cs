@@ -101,6 +101,12 @@ public sealed record KafkaConnectSpec : StatelessPods
     [MaxLength(64), Description("Secrets that connector configurations can reference as ${secrets:NAME:KEY}.")]
     public IReadOnlyList<ObjectRef> Secrets { get; init; } = [];
 
+    [Description("JVM options of each pod.")]
+    public JvmOptions? Jvm { get; init; }
+
+    [Description("Configures the Prometheus JMX exporter, which is disabled by default.")]
+    public Metrics? Metrics { get; init; }
+
     [Description("Log levels and format. A level changes without a restart.")]
     public Logging? Logging { get; init; }
 }

@@ -124,15 +124,6 @@ internal static class RestProxyCases
             )
         ),
         Denies(
-            "RP-04",
-            Create(
-                Partners.With(spec => spec with { Cors = new Cors { AllowedOrigins = ["https://shop.example.com"] } })
-            ),
-            "spec.cors: Forbidden: not supported, because the proxy allows requests from all origins, "
-                + "without cookies; remove it",
-            Create(Partners)
-        ),
-        Denies(
             "RP-05",
             Create(Partners.With(spec => spec with { Consumer = new ProxyConsumer { IdleTimeout = "0m" } })),
             "spec.consumer.idleTimeout: Invalid value: \"0m\": must be longer than 0s",
@@ -168,19 +159,6 @@ internal static class RestProxyCases
             Create(Partners.With(spec => spec with { Formats = [RecordFormat.Json, RecordFormat.Avro] })),
             "spec.schemaRegistryRef: Required value: must be set for format \"avro\"",
             Create(Partners.With(spec => spec with { Formats = [RecordFormat.Json, RecordFormat.Binary] }))
-        ),
-        Denies(
-            "RP-103",
-            Create(Shop.With(spec => spec with { Jvm = new JvmOptions { Heap = Quantity.Parse("1Gi") } })),
-            "spec.jvm: Forbidden: Karapace does not run on a JVM; remove it and set spec.resources",
-            Create(Shop)
-        ),
-        Denies(
-            "RP-103",
-            Create(Partners.With(spec => spec with { Metrics = new Metrics { JmxExporter = true } })),
-            "spec.metrics.jmxExporter: Forbidden: Karapace does not run on a JVM and serves /metrics on its "
-                + "own port; remove it",
-            Create(Partners.With(spec => spec with { Metrics = new Metrics() }))
         ),
         Denies(
             "RP-103",
@@ -239,12 +217,6 @@ internal static class RestProxyCases
             "spec.userRef: Forbidden: cannot be combined with spec.authentication, because clients use their "
                 + "own credentials; remove it",
             Create(Partners.With(spec => spec with { UserRef = new ObjectRef { Name = "proxy" } }))
-        ),
-        Denies(
-            "RP-103",
-            Create(Partners.With(spec => spec with { Consumer = new ProxyConsumer { MaxInstances = 10 } })),
-            "spec.consumer.maxInstances: Forbidden: Karapace cannot limit the number of consumer instances; remove it",
-            Create(Partners)
         ),
         Denies(
             "RP-103",

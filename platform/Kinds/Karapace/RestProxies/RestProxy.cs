@@ -32,12 +32,6 @@ public sealed record RestProxySpec : HttpService
     [Description("The SchemaRegistry that stores the record schemas.")]
     public ObjectRef? SchemaRegistryRef { get; init; }
 
-    [Description(
-        "Not supported, and rejected if set. "
-            + "The proxy allows cross-origin (CORS) requests from all origins, without cookies."
-    )]
-    public Cors? Cors { get; init; }
-
     [Description("Configures the proxy's producers.")]
     public ProxyProducer Producer { get; init; } = new();
 
@@ -77,23 +71,6 @@ public enum RecordFormat
     Protobuf,
 }
 
-/// <summary>
-/// Configures cross-origin resource sharing. Source: https://fetch.spec.whatwg.org/#http-cors-protocol.
-/// </summary>
-public sealed record Cors
-{
-    [Required, MinLength(1), MaxLength(64)]
-    [Description("Allowed origins, such as https://shop.example.com, or * for all origins.")]
-    public IReadOnlyList<string> AllowedOrigins { get; init; } = [];
-
-    [MaxLength(16), Description("Allowed HTTP methods. Defaults to GET, POST and DELETE.")]
-    public IReadOnlyList<string> AllowedMethods { get; init; } = [];
-
-    [DefaultValue(false)]
-    [Description("If true, browsers can send cookies and passwords. Cannot be combined with the origin *.")]
-    public bool AllowCredentials { get; init; }
-}
-
 public sealed record ProxyProducer
 {
     [MaxLength(512)]
@@ -111,10 +88,6 @@ public sealed record ProxyConsumer
         "Consumer configuration. Keys that the operator manages or that the proxy does not " + "support are rejected."
     )]
     public IReadOnlyDictionary<string, ConfigValue> Config { get; init; } = new Dictionary<string, ConfigValue>();
-
-    [Range(1, 100_000)]
-    [Description("Not supported, and rejected if set. The number of consumer instances per pod is unlimited.")]
-    public int? MaxInstances { get; init; }
 
     [DefaultValue("5m"), MinLength(2), MaxLength(16), Duration]
     [Description("Time after which an idle consumer instance is deleted, such as 5m.")]

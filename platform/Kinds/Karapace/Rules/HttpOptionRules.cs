@@ -31,11 +31,12 @@ internal static class HttpOptionRules
                 (old, resource, _) => CheckClassUnchanged(old, SpecOf(resource).Expose)
             )
             .For(RestProxy.KindName, SchemaRegistry.KindName),
-        HttpServiceRule.Deny(
+        Rule.State<RestProxy>(
             "RP-134",
-            "No option is set that this kind ignores",
-            "A REST proxy has no list of users, and Karapace has no JMX exporter.",
-            (service, _) => CheckIgnoredOptions(service.Spec)
+            Severity.Deny,
+            "A REST proxy has no list of users",
+            "The proxy would ignore the list, although it looks like a restriction.",
+            (proxy, _) => CheckNoUsers(proxy.Spec)
         ),
     ];
 
@@ -82,22 +83,13 @@ internal static class HttpOptionRules
         }
     }
 
-    private static IEnumerable<Finding> CheckIgnoredOptions(HttpService spec)
+    private static IEnumerable<Finding> CheckNoUsers(RestProxySpec spec)
     {
-        if (spec is RestProxySpec { Authentication: { Type: HttpAuthenticationType.Kafka, Users: not null } })
+        if (spec.Authentication is { Type: HttpAuthenticationType.Kafka, Users: not null })
         {
             yield return Finding.Forbidden(
                 FieldPath.Spec.Field("authentication").Field("users"),
                 "limits nothing, because every KafkaUser with a password can log in; remove it"
-            );
-        }
-
-        // RP-103 rejects an exporter that is enabled.
-        if (spec.Metrics is { JmxExporter: false } metrics && metrics != new Metrics())
-        {
-            yield return Finding.Forbidden(
-                FieldPath.Spec.Field("metrics"),
-                "has no effect, because Karapace serves /metrics on its own port; remove it"
             );
         }
     }

@@ -11,7 +11,7 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 namespace GitOpsKafka.Platform.Kinds.Karapace.Rules;
 
 /// <summary>
-/// RP-04, RP-103, RP-104 and SR-10: rejects options that a manifest can express but Karapace does not support. The
+/// RP-103, RP-104 and SR-10: rejects options that a manifest can express but Karapace does not support. The
 /// planner runs these rules again and blocks a resource that bypassed them, so that users cannot rely on an ignored
 /// option.
 /// </summary>
@@ -19,24 +19,14 @@ internal static class KarapaceRules
 {
     public static IEnumerable<Rule> All { get; } =
     [
-        Rule.State<RestProxy>(
-            "RP-04",
-            Severity.Deny,
-            "spec.cors is not set",
-            "Karapace accepts requests from every origin, so the list of origins would restrict nothing.",
-            (proxy, input) => CheckNoCors(proxy.Spec)
-        ),
         HttpServiceRule.Deny(
             "RP-103",
             "Only features that Karapace supports are configured",
             "An unsupported option would be silently ignored, or would stop the pods from working.",
             (service, _) =>
-                CheckNoJvmOptions(service.Spec)
-                    .Concat(
-                        service.Spec is RestProxySpec proxy
-                            ? CheckProxyFeatures(proxy)
-                            : CheckRegistryFeatures((SchemaRegistrySpec)service.Spec)
-                    )
+                service.Spec is RestProxySpec proxy
+                    ? CheckProxyFeatures(proxy)
+                    : CheckRegistryFeatures((SchemaRegistrySpec)service.Spec)
         ),
         HttpServiceRule.Deny(
             "RP-104",
@@ -57,29 +47,6 @@ internal static class KarapaceRules
             "Karapace supports no other mode, so the registry would still accept writes as usual.",
             (resource, _) => CheckMode(modeOf(resource))
         );
-
-    private static IEnumerable<Finding> CheckNoCors(RestProxySpec spec)
-    {
-        if (spec.Cors is not null)
-            yield return Finding.Forbidden(
-                FieldPath.Spec.Field("cors"),
-                "not supported, because the proxy allows requests from all origins, without cookies; remove it"
-            );
-    }
-
-    private static IEnumerable<Finding> CheckNoJvmOptions(HttpService spec)
-    {
-        if (spec.Jvm is not null)
-            yield return Finding.Forbidden(
-                FieldPath.Spec.Field("jvm"),
-                "Karapace does not run on a JVM; remove it and set spec.resources"
-            );
-        if (spec.Metrics is { JmxExporter: true })
-            yield return Finding.Forbidden(
-                FieldPath.Spec.Field("metrics").Field("jmxExporter"),
-                "Karapace does not run on a JVM and serves /metrics on its own port; remove it"
-            );
-    }
 
     private static IEnumerable<Finding> CheckRegistryFeatures(SchemaRegistrySpec spec)
     {
@@ -110,11 +77,6 @@ internal static class KarapaceRules
             yield return Finding.Forbidden(
                 FieldPath.Spec.Field("userRef"),
                 "cannot be combined with spec.authentication, because clients use their own credentials; remove it"
-            );
-        if (spec.Consumer.MaxInstances is not null)
-            yield return Finding.Forbidden(
-                FieldPath.Spec.Field("consumer").Field("maxInstances"),
-                "Karapace cannot limit the number of consumer instances; remove it"
             );
         foreach (
             var finding in CheckClientKeys("producer", spec.Producer.Config, KarapaceEnvironment.ProducerSettings)

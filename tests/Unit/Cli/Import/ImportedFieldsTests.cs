@@ -31,8 +31,7 @@ public sealed class ImportedFieldsTests
     [InlineData("KafkaMirror", "deletionProtection")]
     [InlineData(
         "RestProxy",
-        "authentication config cors deletionProtection driftDetection expose formats image jvm "
-            + "maxRequestBytes metrics schemaRegistryRef"
+        "authentication config deletionProtection driftDetection expose formats image maxRequestBytes schemaRegistryRef"
     )]
     public void Each_field_is_either_imported_or_kept(string kind, string kept)
     {

@@ -67,4 +67,23 @@ public sealed class CommonRuleTests
             StringComparison.Ordinal
         );
     }
+
+    [Theory]
+    [InlineData(""" "cors":{"allowedOrigins":["*"]} """, "allows requests from all origins")]
+    [InlineData(""" "consumer":{"maxInstances":10} """, "cannot limit the number of consumer instances")]
+    [InlineData(""" "jvm":{"heap":"1Gi"} """, "unknown field \"jvm\"")]
+    public void OpenAPI_schema_rejects_an_option_that_a_REST_proxy_does_not_have(string field, string message)
+    {
+        var manifest = JsonElement.Parse(
+            $$"""
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"RestProxy","metadata":{"name":"partners","namespace":"streaming"},"spec":{"clusterRef":{"name":"prod"},{{field}} } }
+            """
+        );
+
+        var violation = Assert.Single(
+            SchemaCheck.Check(KindSchema.Of(ResourceKinds.Get("RestProxy")).Manifest, manifest)
+        );
+
+        Assert.Contains(message, violation.ToString(), StringComparison.Ordinal);
+    }
 }

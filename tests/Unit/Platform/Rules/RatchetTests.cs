@@ -99,7 +99,6 @@ public sealed class RatchetTests
             spec with
             {
                 Mode = SchemaMode.ReadOnly,
-                Jvm = new JvmOptions(),
                 Config = Config(("topic_name", "mine")),
             }
         );

@@ -147,10 +147,10 @@ public sealed class KarapacePlanningTests
         Assert.Equal(
             new BlockReason(
                 "NotServed",
-                "spec.config[topic_name]: Forbidden: managed by GitOpsKafka; remove it [RP-104]; spec.jvm: "
-                    + "Forbidden: Karapace does not run on a JVM; remove it and set spec.resources [RP-103]"
+                "spec.config[topic_name]: Forbidden: managed by GitOpsKafka; remove it [RP-104]; spec.mode: "
+                    + "Invalid value: \"READONLY\": only READWRITE is supported; remove the field [SR-10]"
             ),
-            WithCluster().PlanOf(World.Registry(""" "jvm":{"heap":"1Gi"},"config":{"topic_name":"mine"} """)).Blocked
+            WithCluster().PlanOf(World.Registry(""" "mode":"READONLY","config":{"topic_name":"mine"} """)).Blocked
         );
 
     [Theory]

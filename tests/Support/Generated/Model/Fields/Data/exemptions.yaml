@@ -1,19 +1,7 @@
 # The fields for which the product accepts no edit. The histories still set each field, and expect the rule to reject it.
-- fields: "{RestProxy,SchemaRegistry}.{jvm*,metrics,metrics.jmxExporter}"
-  rule: RP-103
-  reason: Karapace runs no JVM, so it has no heap and no JMX exporter.
-- fields: "{RestProxy,SchemaRegistry}.metrics.*"
-  rule: RP-134
-  reason: Karapace serves its metrics itself.
 - fields: RestProxy.authentication.users*
   rule: RP-134
   reason: The clients of a REST proxy log in as KafkaUsers.
-- fields: RestProxy.cors*
-  rule: RP-04
-  reason: Karapace allows every origin.
-- fields: RestProxy.consumer.maxInstances
-  rule: RP-103
-  reason: Karapace cannot limit the number of consumers.
 - fields: SchemaRegistry.authentication.type
   rule: RP-103
   reason: A registry does not support the type kafka, and the type none comes only with the removal of the users.
