@@ -24,14 +24,12 @@ public sealed class SchemaQuery(ResourceViewQuery views, LiveResources resources
                 reference.Version,
                 others.Find(other => other.SubjectName == reference.Subject)?.Key
             ));
-        return new SchemaDetails(SchemaColumns.Of(schema), schema.Spec.Mode, schema.Spec.Schema, [.. references]);
+        return new SchemaDetails(SchemaColumns.Of(schema), schema.Spec.Schema, [.. references]);
     }
 }
 
-/// <param name="Mode">Null if the subject uses the default of the registry.</param>
 public sealed record SchemaDetails(
     SchemaColumns Figures,
-    SchemaMode? Mode,
     string Definition,
     ImmutableArray<SchemaReferenceRow> References
 );
