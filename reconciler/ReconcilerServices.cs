@@ -34,7 +34,7 @@ public static class ReconcilerServices
         services.AddSingleton<DependencyMonitor>();
         services.AddSingleton(provider => new RequestLog(
             provider.GetRequiredService<TimeProvider>(),
-            provider.GetRequiredService<IOptions<ReconcilerOptions>>().Value.RequeueAfter,
+            RequestLog.DefaultRepeatAfter,
             provider.GetRequiredService<DependencyStates>()
         ));
         services.TryAddSingleton<LoopSupervisor>();

@@ -53,10 +53,6 @@ public sealed class WebhookOptions
     /// <value>The default is <c>gitopskafka</c>.</value>
     public string ConfigurationName { get; set; } = "gitopskafka";
 
-    /// <summary>The name that distinguishes this process from the other replicas. It must not contain spaces.</summary>
-    /// <value>The default is the host name and process ID, which stay the same when a pod's container restarts.</value>
-    public string Replica { get; set; } = $"{Environment.MachineName}/{Environment.ProcessId}";
-
     /// <summary>
     /// How often the certificate files, or the Secret and the webhook configurations, are checked. API servers get the
     /// same time to receive a new CA before it is used.
@@ -77,6 +73,10 @@ public sealed class WebhookOptions
     /// </summary>
     /// <value>1 to 10,000. The default is 64.</value>
     public int MaximumConcurrency { get; set; } = 64;
+
+    /// <summary>The name that distinguishes this process from the other replicas. It must not contain spaces.</summary>
+    /// <value>The host name and process ID, which stay the same when a pod's container restarts.</value>
+    internal string Replica { get; init; } = $"{Environment.MachineName}/{Environment.ProcessId}";
 
     /// <summary>Whether the certificate comes from files instead of being generated.</summary>
     internal bool UsesCertificateFiles => CertificateFile.Length > 0 || KeyFile.Length > 0;

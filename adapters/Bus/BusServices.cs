@@ -57,7 +57,7 @@ public static class BusServices
         return services.AddHostedService(provider =>
         {
             var options = provider.GetRequiredService<IOptions<PumpOptions>>().Value;
-            options.GroupInstanceId ??= provider.GetService<KafkaEventPublisher>()?.Head.Producer;
+            options.GroupInstanceId = provider.GetService<KafkaEventPublisher>()?.Head.Producer;
             return ActivatorUtilities.CreateInstance<EventPump>(
                 provider,
                 GetOptions(provider),

@@ -12,9 +12,6 @@ internal sealed class DeliveryPipeline
     /// <summary>MassTransit multiplies each delay by a random factor of up to this value.</summary>
     private const double MaxJitter = 1.25;
 
-    /// <summary>MassTransit rounds a shorter interval down to 0, and then never reaches the longest delay.</summary>
-    private static readonly TimeSpan MinInterval = TimeSpan.FromMilliseconds(2);
-
     private readonly IPipe<DeliveryContext> _pipe;
 
     public DeliveryPipeline(
@@ -31,8 +28,8 @@ internal sealed class DeliveryPipeline
                 retry.Exponential(
                     retryLimit: int.MaxValue,
                     minInterval: TimeSpan.Zero,
-                    maxInterval: AtLeastMinInterval(options.MaxBackoff / MaxJitter),
-                    intervalDelta: AtLeastMinInterval(options.InitialBackoff)
+                    maxInterval: options.MaxBackoff / MaxJitter,
+                    intervalDelta: options.InitialBackoff
                 )
             );
             // The later filters decode the event, which must not happen before it has a slot.
@@ -56,6 +53,4 @@ internal sealed class DeliveryPipeline
             return false;
         }
     }
-
-    private static TimeSpan AtLeastMinInterval(TimeSpan interval) => interval < MinInterval ? MinInterval : interval;
 }

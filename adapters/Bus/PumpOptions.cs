@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Events;
 
 namespace GitOpsKafka.Adapters.Bus;
@@ -15,24 +14,6 @@ public sealed class PumpOptions
     /// <value>Default <c>gitopskafka-worker</c>.</value>
     [Required]
     public string GroupId { get; set; } = "gitopskafka-worker";
-
-    /// <summary>
-    /// The static member id of this process, which must be unique in the group. A process that restarts with the same
-    /// id gets its partitions back immediately, without waiting for the session of its predecessor to expire. Source:
-    /// KIP-345.
-    /// </summary>
-    /// <value>Default: the producer name of the spool, which only one process can hold at a time.</value>
-    public string? GroupInstanceId { get; set; }
-
-    /// <summary>The CloudEvents types that are passed to the handler. Other events count as handled.</summary>
-    /// <value>Default: requested, blocked, unblocked and confirmed changes.</value>
-    public IReadOnlyList<string> EventTypes { get; set; } =
-    [
-        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeRequested>(),
-        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeBlocked>(),
-        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeUnblocked>(),
-        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeConfirmed>(),
-    ];
 
     /// <summary>
     /// The maximum number of concurrent changes per Kafka cluster, schema registry or Connect cluster. Rolling restarts
@@ -75,14 +56,6 @@ public sealed class PumpOptions
     public int MoveConcurrency { get; set; } = 4;
 
     /// <summary>
-    /// The maximum number of started events under each of the concurrency limits, including those that wait for a slot
-    /// or a retry. Further events wait in a queue and do not delay other clusters.
-    /// </summary>
-    /// <value>Default 1000.</value>
-    [Range(1, 1_000_000)]
-    public int MaxBuffered { get; set; } = 1000;
-
-    /// <summary>
     /// The total size in bytes of the unfinished events at which fetching pauses for all clusters. Each event counts as
     /// its size plus 512 bytes. The limit is four times as high while a change waits for the event
     /// <c>change.confirmed</c>. For larger commits, raise this limit together with the worker's memory limit.
@@ -92,20 +65,37 @@ public sealed class PumpOptions
     public int MaxBufferedBytes { get; set; } = 32 << 20;
 
     /// <summary>
+    /// The static member id of this process, which must be unique in the group. A process that restarts with the same
+    /// id gets its partitions back immediately, without waiting for the session of its predecessor to expire. Source:
+    /// KIP-345.
+    /// </summary>
+    /// <value>The producer name of the spool, which only one process can hold at a time.</value>
+    internal string? GroupInstanceId { get; set; }
+
+    /// <summary>The CloudEvents types that are passed to the handler. Other events count as handled.</summary>
+    internal IReadOnlyList<string> EventTypes { get; set; } =
+    [
+        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeRequested>(),
+        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeBlocked>(),
+        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeUnblocked>(),
+        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeConfirmed>(),
+    ];
+
+    /// <summary>
+    /// The maximum number of started events under each of the concurrency limits, including those that wait for a slot
+    /// or a retry. Further events wait in a queue and do not delay other clusters.
+    /// </summary>
+    internal int MaxBuffered { get; init; } = 1000;
+
+    /// <summary>
     /// How long running handlers may continue after their partition is revoked or the process begins to stop. They are
     /// then canceled.
     /// </summary>
-    /// <value>Default 10 s.</value>
-    [DurationRange("0s", "4m")]
-    public TimeSpan RevokeTimeout { get; set; } = TimeSpan.FromSeconds(10);
+    internal TimeSpan RevokeTimeout { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The average delay after the first failure of a handler. It doubles with each failure.</summary>
-    /// <value>Default 250 ms.</value>
-    [DurationRange("1ms", "1m")]
-    public TimeSpan InitialBackoff { get; set; } = TimeSpan.FromMilliseconds(250);
+    internal TimeSpan InitialBackoff { get; init; } = TimeSpan.FromMilliseconds(250);
 
     /// <summary>The maximum delay between two attempts.</summary>
-    /// <value>Default 15 s.</value>
-    [DurationRange("1ms", "1h")]
-    public TimeSpan MaxBackoff { get; set; } = TimeSpan.FromSeconds(15);
+    internal TimeSpan MaxBackoff { get; init; } = TimeSpan.FromSeconds(15);
 }

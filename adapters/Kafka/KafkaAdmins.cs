@@ -73,7 +73,7 @@ public sealed class KafkaAdmins(
         new(
             cancellationToken => _endpoints.ResolveAsync(cluster, cancellationToken),
             Connect,
-            options.Value.CredentialsInterval,
+            KafkaAdminOptions.CredentialsInterval,
             time
         );
 

@@ -97,7 +97,7 @@ internal sealed class GitSourceRunner(
         );
         var requests = new RequestLog(
             time,
-            reconcilerOptions.Value.RequeueAfter,
+            RequestLog.DefaultRepeatAfter,
             services.GetRequiredService<DependencyStates>()
         );
         var policy = SourceSettings.ToPolicy(source, reconcilerOptions.Value) with

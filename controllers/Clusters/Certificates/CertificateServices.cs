@@ -18,7 +18,7 @@ internal static class CertificateServices
         services.AddSingleton(provider => provider.GetRequiredService<IOptions<CertificateOptions>>().Value.Times);
         services.TryAddSingleton<ITlsProbe>(provider => new TlsProbe(
             provider.GetRequiredService<TimeProvider>(),
-            provider.GetRequiredService<IOptions<CertificateOptions>>().Value.ProbeTimeout,
+            timeout: TimeSpan.FromSeconds(5),
             provider.GetService<PortForwarder>()
         ));
         services.TryAddSingleton<CertificateMetrics>();

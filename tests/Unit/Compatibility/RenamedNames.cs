@@ -5,7 +5,7 @@ namespace GitOpsKafka.Tests.Unit.Compatibility;
 /// <summary>Reads the changelog's tables of removed flags and keys.</summary>
 internal static class RenamedNames
 {
-    /// <summary>The cells of each row, without backticks: the removed name, its replacement and any commands.</summary>
+    /// <summary>The cells of each row without backticks: the removed names, the replacement and any commands.</summary>
     private static readonly string[][] Rows =
     [
         .. File.ReadLines(Path.Combine(Checkout.Root, "CHANGELOG.md"))
@@ -21,7 +21,7 @@ internal static class RenamedNames
         Rows.Any(row =>
             row is [var flag, _, var commands]
                 ? commands.Split(", ").Any(command => IsFlagOf(line, command, flag))
-                : line.EndsWith($" {row[0]}", StringComparison.Ordinal)
+                : row[0].Split(", ").Any(key => line.EndsWith($" {key}", StringComparison.Ordinal))
         );
 
     private static bool IsFlagOf(string line, string command, string flag) =>

@@ -51,7 +51,7 @@ internal static partial class ConfigurationPage
         """;
 
     /// <summary>The keys whose default depends on the machine. Their description explains the default.</summary>
-    private static readonly string[] MachineDependent = ["Git:CacheDirectory", "Webhook:Replica", "Worker:Name"];
+    private static readonly string[] MachineDependent = ["Git:CacheDirectory", "Worker:Name"];
 
     public static string Generate(ProcessInventory inventory)
     {

@@ -310,11 +310,11 @@ public sealed class PumpDispatcherTests(MockBusFixture bus) : IClassFixture<Mock
     }
 
     [Fact]
-    public async Task Timeout_in_the_handler_is_retried_with_the_shortest_allowed_delay()
+    public async Task Timeout_in_the_handler_is_retried()
     {
-        var millisecond = TimeSpan.FromMilliseconds(1);
+        var backoff = TimeSpan.FromMilliseconds(5);
         var lastAttempt = 0;
-        var dispatcher = CreateDispatcher(new PumpOptions { InitialBackoff = millisecond }, (delivery, _) =>
+        var dispatcher = CreateDispatcher(new PumpOptions { InitialBackoff = backoff }, (delivery, _) =>
         {
             lastAttempt = delivery.Attempt;
             return lastAttempt < 3 ? throw new TaskCanceledException() : Task.CompletedTask;
