@@ -9,7 +9,7 @@ internal sealed class DocumentedCommand(CommandHelp help) : Command(help.Name, h
 }
 
 /// <summary>What the help says about a command. Immutable.</summary>
-/// <param name="Examples">Command lines, each preceded by a comment.</param>
+/// <param name="Examples">Command lines, each preceded by a comment. The help lists their options first.</param>
 /// <param name="ExitCodes">One line for each exit code, with its meaning.</param>
 internal sealed record CommandHelp(string Name, string Description, string Examples, string ExitCodes)
 {

@@ -75,6 +75,7 @@ internal static class ReconcilerSwitches
             ]
         )
         {
+            Common = ["--repository", "--branch", "--path", "--token-file", "--bootstrap-servers", "--spool-directory"],
             Sections =
             [
                 .. AdapterServices.Sections,

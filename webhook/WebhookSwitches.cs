@@ -83,6 +83,7 @@ internal static class WebhookSwitches
             ]
         )
         {
+            Common = ["--listen", "--certificate-file", "--key-file", "--install-namespace"],
             Sections = [.. AdapterServices.CommonSections, (WebhookOptions.Section, typeof(WebhookOptions))],
         };
 }

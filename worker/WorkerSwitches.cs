@@ -48,6 +48,7 @@ internal static class WorkerSwitches
             ]
         )
         {
+            Common = ["--bootstrap-servers", "--spool-directory", "--namespace"],
             Sections =
             [
                 .. AdapterServices.Sections,

@@ -14,6 +14,9 @@ public sealed record SwitchTable(string Program, string Purpose, ImmutableArray<
     /// <summary>The configuration sections that the process reads, each with the class of its options.</summary>
     public ImmutableArray<(string Name, Type Options)> Sections { get; init; } = [];
 
+    /// <summary>The names of the options that most users need. The help lists them first.</summary>
+    public ImmutableArray<string> Common { get; init; } = [];
+
     public string Help => string.Join('\n', HelpLines());
 
     /// <summary>The configuration key of each option, by its name.</summary>
@@ -93,14 +96,20 @@ public sealed record SwitchTable(string Program, string Purpose, ImmutableArray<
 
     private IEnumerable<string> HelpLines()
     {
-        var rows = All.Select(option => ($"{option.Name} {option.ValueName}".TrimEnd(), option.Help)).ToList();
+        var isCommon = All.ToLookup(
+            option => Common.Contains(option.Name),
+            option => ($"{option.Name} {option.ValueName}".TrimEnd(), option.Help)
+        );
         var variable = All[0].Setting.Replace(":", "__", StringComparison.Ordinal);
         return
         [
             $"{Program}: {Purpose}",
             "",
-            "Options:",
-            .. HelpText.Table(rows),
+            "Common options:",
+            .. HelpText.Table([.. isCommon[true]]),
+            "",
+            "Other options:",
+            .. HelpText.Table([.. isCommon[false]]),
             "",
             $"You can also set each option in appsettings.json or as an environment variable, such as {variable}.",
             "To set a configuration key that has no option, use its full name: --Bus:Kafka:sasl.mechanism PLAIN",

@@ -20,6 +20,7 @@ internal static class BackupSwitches
             ]
         )
         {
+            Common = ["--job"],
             Sections = [(JobOptions.Section, typeof(JobOptions))],
         };
 }

@@ -12,6 +12,9 @@ internal static class HelpPage
 {
     private const int MinWidth = 80;
 
+    /// <summary>A command with more options lists the common ones separately.</summary>
+    private const int MaxUngroupedOptions = 12;
+
     /// <summary>Writes the help at the width of the terminal, but no wider than 120 columns.</summary>
     public static void Write(Command command, TextWriter output)
     {
@@ -25,7 +28,8 @@ internal static class HelpPage
         )
             WriteSection(output, $"{title}:", HelpText.Table([.. commands.Select(CommandRow)], width));
         WriteSection(output, "Arguments:", HelpText.Table([.. command.Arguments.Select(ArgumentRow)], width));
-        WriteSection(output, "Options:", HelpText.Table([.. OptionRows(command)], width));
+        foreach (var (title, rows) in OptionGroups(command))
+            WriteSection(output, $"{title}:", HelpText.Table(rows, width));
         if (command is DocumentedCommand documented)
         {
             var examples = ProgramCommand.Of(command).RenameInCommandLines(documented.Help.Examples);
@@ -75,12 +79,29 @@ internal static class HelpPage
 
     private static (string, string) ArgumentRow(Argument argument) => (argument.Name, argument.Description ?? "");
 
-    public static IEnumerable<(string, string)> OptionRows(Command command) =>
+    /// <summary>Returns the options by heading. An option is common if it is required or an example uses it.</summary>
+    public static (string Title, (string, string)[] Rows)[] OptionGroups(Command command)
+    {
+        var options = VisibleOptions(command).ToList();
+        if (options.Count <= MaxUngroupedOptions || command is not DocumentedCommand documented)
+            return [("Options", options.Select(OptionRow).ToArray())];
+
+        var words = documented.Help.Examples.Split(' ', '=', '\n');
+        var isCommon = options.ToLookup(option => option.Required || NamesOf(option).Intersect(words).Any(), OptionRow);
+        return [("Common options", isCommon[true].ToArray()), ("Other options", isCommon[false].ToArray())];
+    }
+
+    private static IEnumerable<Option> VisibleOptions(Command command) =>
         from owner in CommandPath.SelfAndAncestors(command)
         from option in owner.Options
         where !option.Hidden && (option.Recursive || owner == command)
-        let names = string.Join(", ", option.Aliases.Append(option.Name).OrderBy(name => name.Length))
-        select ($"{names} {option.HelpName}".TrimEnd(), DescriptionOf(option));
+        select option;
+
+    private static IEnumerable<string> NamesOf(Option option) =>
+        option.Aliases.Append(option.Name).OrderBy(name => name.Length);
+
+    private static (string, string) OptionRow(Option option) =>
+        ($"{string.Join(", ", NamesOf(option))} {option.HelpName}".TrimEnd(), DescriptionOf(option));
 
     private static string DescriptionOf(Option option) =>
         option.HasDefaultValue && option.GetDefaultValue() is string value

@@ -61,6 +61,7 @@ internal static class ConsoleSwitches
             ]
         )
         {
+            Common = ["--url", "--session-key-file", "--oidc-issuer-url", "--oidc-client-id"],
             Sections =
             [
                 .. AdapterServices.CommonSections,

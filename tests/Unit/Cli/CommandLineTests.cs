@@ -100,6 +100,16 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Fact]
+    public async Task Help_of_a_command_with_many_options_lists_the_common_ones_first()
+    {
+        var help = (await _harness.RunAsync("run", "--help")).Output;
+
+        var groups = help.Split("\nOther options:\n");
+        Assert.Contains("Common options:\n  --repository ", groups[0], StringComparison.Ordinal);
+        Assert.Contains("\n  --health-interval ", groups[1], StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task No_arguments_show_the_help() =>
         Assert.Contains("audit", (await _harness.RunAsync()).Output, StringComparison.Ordinal);
 

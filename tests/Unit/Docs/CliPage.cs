@@ -42,10 +42,17 @@ internal static class CliPage
                 new[] { Code(argument.Name), FromPlainText(argument.Description ?? "") }
             )
         );
-        page.AddTable(
-            ["Flag", "Description"],
-            HelpPage.OptionRows(command).Select(row => new[] { Code(row.Item1), FromPlainText(row.Item2) })
-        );
+        var groups = HelpPage.OptionGroups(command);
+        foreach (var (title, rows) in groups.Where(group => group.Rows.Length > 0))
+        {
+            if (groups.Length > 1)
+                page.Add($"{title}:");
+            page.AddTable(
+                ["Flag", "Description"],
+                rows.Select(row => new[] { Code(row.Item1), FromPlainText(row.Item2) })
+            );
+        }
+
         if (command is not DocumentedCommand documented)
             return;
 

@@ -31,7 +31,11 @@ internal static partial class ConfigurationPage
 {
     private const string Introduction = """
         This page lists the flags and configuration keys of the reconciler, the worker, the webhook, the console and the
-        backup pods. You can set a key in these ways, from the lowest to the highest precedence:
+        backup pods. Most installations need only some of the following keys.
+        """;
+
+    private const string Sources = """
+        You can set a key in these ways, from the lowest to the highest precedence:
 
         1. In `appsettings.json` in the working directory, where each colon starts a nested object. A process reads
            the file when it starts.
@@ -50,6 +54,21 @@ internal static partial class ConfigurationPage
         variable with single underscores, such as `GIT_BRANCH`, sets no key and causes at most a warning.
         """;
 
+    private static readonly string[] CommonKeys =
+    [
+        "Git:Url",
+        "Git:Branch",
+        "Git:Path",
+        "Git:PollInterval",
+        "Reconciler:Prune",
+        "Reconciler:MaximumDeletes",
+        "Reconciler:RestoreDrift",
+        "Kubernetes:Namespace",
+        "EventCluster:Replicas",
+        "EventCluster:StorageSize",
+        "Bus:BootstrapServers",
+    ];
+
     /// <summary>The keys whose default depends on the machine. Their description explains the default.</summary>
     private static readonly string[] MachineDependent = ["Git:CacheDirectory", "Worker:Name"];
 
@@ -57,6 +76,12 @@ internal static partial class ConfigurationPage
     {
         var page = new MarkdownPage("Configuration reference", nameof(ConfigurationPage));
         page.Add(Introduction);
+        var sections = Sections();
+        var rows = sections.SelectMany(section => KeyRows(section.Key, section.Value)).ToDictionary(row => row[0]);
+        string[] header = ["Key", "Environment variable", "Default", "Range", "Description"];
+        page.AddTable(header, CommonKeys.Select(key => rows[Code(key)]));
+        page.Add("## Set a key");
+        page.Add(Sources);
         page.Add("## Flags");
         SwitchTable[] tables =
         [
@@ -69,11 +94,14 @@ internal static partial class ConfigurationPage
         foreach (var table in tables)
         {
             page.Add($"### {table.Program}");
-            page.AddTable(["Flag", "Key", "Description"], table.All.Select(FlagRow));
+            var isCommon = table.All.ToLookup(flag => table.Common.Contains(flag.Name), FlagRow);
+            page.Add("Common options:");
+            page.AddTable(["Flag", "Key", "Description"], isCommon[true]);
+            page.Add("Other options:");
+            page.AddTable(["Flag", "Key", "Description"], isCommon[false]);
         }
 
         page.Add("## Configuration keys");
-        var sections = Sections();
         foreach (
             var keys in inventory
                 .Keys.GroupBy(key => key.Key.Split(':')[0])
@@ -83,10 +111,7 @@ internal static partial class ConfigurationPage
             var programs = keys.Select(key => key.Program).Distinct().Order(StringComparer.Ordinal);
             page.Add($"### {keys.Key}");
             page.Add($"Read by {Code(programs)}.");
-            page.AddTable(
-                ["Key", "Environment variable", "Default", "Range", "Description"],
-                KeyRows(keys.Key, sections[keys.Key])
-            );
+            page.AddTable(header, KeyRows(keys.Key, sections[keys.Key]));
         }
 
         return page.ToString();

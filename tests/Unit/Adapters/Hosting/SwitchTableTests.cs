@@ -66,6 +66,16 @@ public sealed class SwitchTableTests
             Assert.True(line.Length <= 120 && line == line.TrimEnd(), line)
         );
 
+    [Fact]
+    public void Help_lists_the_common_options_first() => Assert.All(Tables, table =>
+        {
+            var common = table.Help.Split("Other options:")[0];
+
+            Assert.NotEmpty(table.Common);
+            Assert.All(table.Common, name => Assert.Contains($"\n  {name} ", common, StringComparison.Ordinal));
+            Assert.DoesNotContain("--kubeconfig", common, StringComparison.Ordinal);
+        });
+
     private static ReconcilerOptions Bind(ConfigurationManager configuration) =>
         configuration.GetSection(ReconcilerOptions.Section).Get<ReconcilerOptions>()!;
 
