@@ -54,6 +54,6 @@ internal sealed class HistoryCursor(HistoryKey history, long start, long end, Ac
     {
         var from = Math.Max(_position, start);
         if (from < offset && _cause is not null)
-            onLoss(new LostRange(history, from, offset, Records: null, _cause));
+            onLoss(new LostRange(history, from, offset, _cause));
     }
 }

@@ -10,9 +10,6 @@ public sealed record IconName(string Outline)
 
     public static readonly IconName Overview = new("M4 4h7v9H4zM15 4h5v5h-5zM15 13h5v7h-5zM4 17h7v3H4z");
     public static readonly IconName Cluster = new("M4 4h16v6H4zM4 14h16v6H4zM8 7h.01M8 17h.01");
-    public static readonly IconName Source = new(
-        "M7 3v12M4 18a3 3 0 1 0 6 0a3 3 0 1 0-6 0M14 6a3 3 0 1 0 6 0a3 3 0 1 0-6 0M17 9c0 5-3 8-7 9"
-    );
     public static readonly IconName Topic = new("M12 3l9 5-9 5-9-5zM3 12.5l9 5 9-5M3 17l9 5 9-5");
     public static readonly IconName Group = new(
         "M3 12h7M10 5v14M10 5h6M10 12h6M10 19h6M17 3.5h4v3h-4zM17 10.5h4v3h-4zM17 17.5h4v3h-4z"
