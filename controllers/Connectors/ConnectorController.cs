@@ -40,7 +40,7 @@ internal sealed class ConnectorController(
     public override async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)
     {
         if (!run.IsObjectDeleted && !await policies.MayDeleteAsync(run.Live, cancellationToken))
-            run.RecordOnce(new ExternalEffect.KeepConnector(ConnectorRemover.NameOf(run.Live)));
+            run.RecordOnce(new ExternalEffect.KeepConnector(ConnectorRemovalLoop.NameOf(run.Live)));
         return await deleter.DeleteWithFinalizerAsync(
             run,
             connect => connects.For(connect).DescribeConnectorsAsync(cancellationToken),

@@ -14,7 +14,6 @@ internal static class ConnectorModule
             .AddSingleton<ConnectRejections>()
             .AddSingleton<OffsetChanger>()
             .AddSingleton<ConnectorRestarter>()
-            .AddSingleton<ConnectorRemover>()
             .AddLoop<ConnectLoop>()
             .AddLoop<ExternalConnectLoop>()
             .AddLoop<ConnectorRemovalLoop>();

@@ -20,7 +20,6 @@ internal static class MirrorModule
             .AddTransient<MirrorMonitor>()
             .AddSingleton<Func<MirrorMonitor>>(provider => provider.GetRequiredService<MirrorMonitor>)
             .AddSingleton<MirrorMetrics>()
-            .AddSingleton<MirrorRemover>()
             .AddLoop<MirrorLoop>()
             .AddLoop<MirrorRemovalLoop>();
 }

@@ -2,6 +2,7 @@ using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Runner;
@@ -11,11 +12,13 @@ namespace GitOpsKafka.Controllers.Runner;
 /// resource finalizes it. Another worker, delayed by an unreachable broker, could remove the ACLs of a resource that
 /// was recreated in the meantime.
 /// </summary>
-internal abstract class RemovalLoop(ResourceType type, IResourceRemover remover) : ControlLoop
+internal abstract class RemovalLoop(ResourceType type, IKubernetesApi kubernetes) : ControlLoop
 {
     /// <summary>The removals from one parent are concurrent, so that their requests can share a batch.</summary>
     public override LoopSettings Settings { get; } =
         new("finalize the deletion of", type) { ParentTrigger = ParentTrigger.Deletion, ConcurrencyPerParent = 64 };
+
+    protected IKubernetesApi Kubernetes => kubernetes;
 
     public override bool Selects(KubeObject live, ObservedState observed) =>
         live.IsTerminating && TeardownFinalizer.IsSetOn(live);
@@ -23,8 +26,25 @@ internal abstract class RemovalLoop(ResourceType type, IResourceRemover remover)
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
         using var writes = WriteScope.Begin(item.Resource);
-        return await remover.RemoveAsync(item.Live, ResourceKinds.ParentOf(item.Live)!, cancellationToken)
+        return await RemoveAsync(item.Live, ResourceKinds.ParentOf(item.Live)!, cancellationToken)
             ? LoopResult.Done
             : LoopResult.ParentUnavailable;
     }
+
+    /// <param name="cached">The cached resource. A newer resource with the same name is not touched.</param>
+    /// <returns>False if the removal must be retried.</returns>
+    public async Task<bool> RemoveAsync(KubeObject cached, ResourceKey cluster, CancellationToken cancellationToken)
+    {
+        var live = await kubernetes.GetAsync(cached.Key, cancellationToken);
+        if (live is not { IsTerminating: true } || live.Uid != cached.Uid)
+            return true;
+        return await FinalizeAsync(live, cluster, cancellationToken);
+    }
+
+    /// <inheritdoc cref="RemoveAsync" path="/returns"/>
+    protected abstract Task<bool> FinalizeAsync(
+        KubeObject live,
+        ResourceKey cluster,
+        CancellationToken cancellationToken
+    );
 }

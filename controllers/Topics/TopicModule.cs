@@ -18,7 +18,6 @@ internal static class TopicModule
             .AddSingleton<ILossReader, StoredRecords>()
             .AddSingleton<TopicLossGuard>()
             .AddSingleton<TopicReplicator>()
-            .AddSingleton<TopicReleaser>()
             .AddSingleton<TenantPartitionGuard>()
             .AddSingleton<StorageBudgetGuard>()
             .AddLoop<TopicRemovalLoop>();

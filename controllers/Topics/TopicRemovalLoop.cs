@@ -1,8 +1,28 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Topics;
 
-/// <summary>Releases the terminating KafkaTopics that have nothing to wait for.</summary>
-internal sealed class TopicRemovalLoop(TopicReleaser remover) : RemovalLoop(ResourceKinds.Topics, remover);
+/// <summary>
+/// Removes the finalizer of a terminating KafkaTopic that has no topic to delete, so that its namespace can be deleted
+/// without the reconciler or Kafka. It never deletes a topic: only a change does, which the audit log records.
+/// Thread-safe.
+/// </summary>
+internal sealed class TopicRemovalLoop(IKubernetesApi kubernetes, TenantGuard tenants)
+    : RemovalLoop(ResourceKinds.Topics, kubernetes)
+{
+    protected override async Task<bool> FinalizeAsync(
+        KubeObject live,
+        ResourceKey cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        if (PropagatedDeletions.CanRelease(live, await tenants.GetClusterAsync(cluster, cancellationToken)))
+            await Kubernetes.RemoveFinalizerAsync(live, MetadataKeys.TeardownFinalizer, cancellationToken);
+        return true;
+    }
+}

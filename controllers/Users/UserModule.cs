@@ -31,7 +31,6 @@ internal static class UserModule
             .AddSingleton<UserOwnership>()
             .AddSingleton<UserReader>()
             .AddSingleton<UserWriter>()
-            .AddSingleton<UserRemover>()
             .AddSingleton<IRestartGate, PasswordRepairGate>()
             .AddSingleton<IDeclaredUsers, DeclaredUsers>()
             .AddLoop<PostponedRemovals>()

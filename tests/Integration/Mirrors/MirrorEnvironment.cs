@@ -254,7 +254,7 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IEventPublisher, 
         await _api.DeleteConfirmedAsync(Mirror);
         using var scope = WriteScope.Begin(ResourceKinds.ResourceOf(Mirror));
         var live = await GetAsync(Mirror);
-        var remover = _worker.GetRequiredService<MirrorRemover>();
+        var remover = _worker.GetRequiredService<MirrorRemovalLoop>();
         await Eventually.TrueAsync(() => remover.RemoveAsync(live, Connect, default), "the teardown");
         Assert.Null(await _api.GetAsync(Mirror, default));
     }

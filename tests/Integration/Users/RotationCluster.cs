@@ -112,7 +112,7 @@ internal sealed class RotationCluster : IAsyncDisposable
         var key = new ObjectKey(ResourceKinds.Users, "streaming", name);
         await _api.DeleteConfirmedAsync(key);
         var live = (await _api.GetAsync(key, default))!;
-        var remover = _worker!.GetRequiredService<UserRemover>();
+        var remover = _worker!.GetRequiredService<UserRemovalLoop>();
         using var writes = WriteScope.Begin(ResourceKinds.ResourceOf(key));
         Assert.True(await remover.RemoveAsync(live, ResourceKinds.ParentOf(live)!, default));
     }

@@ -44,7 +44,7 @@ public sealed class RemovalLoopTests
             await _platform.ApplyAsync(Cluster("dead"));
             var caches = _platform.CreateCaches();
             await using var loops = new BackgroundLoops(caches.RunAsync, token =>
-                TestLoops.RunAsync(new Loop(_remover), caches, _platform.Clock, new WorkerAssignment(), token)
+                TestLoops.RunAsync(_remover, caches, _platform.Clock, new WorkerAssignment(), token)
             );
 
             await test();
@@ -74,11 +74,9 @@ public sealed class RemovalLoopTests
         return user.Key;
     }
 
-    private sealed class Loop(Remover remover) : RemovalLoop(ResourceKinds.Users, remover);
-
     /// <summary>Times out after 15 s for the cluster <c>dead</c>, until that cluster has recovered.</summary>
     private sealed class Remover(SimulatedPlatform platform)
-        : ResourceRemover(platform.Api, new UncachedObserver(platform.Api))
+        : ServerRemovalLoop(ResourceKinds.Users, platform.Api, new UncachedObserver(platform.Api))
     {
         public List<string> Attempts { get; } = [];
 

@@ -171,7 +171,9 @@ public sealed class TenantGuardTests
             using var scope = WriteScope.Begin(Web.Key);
 
             Assert.True(
-                await worker.GetRequiredService<UserRemover>().RemoveAsync(terminating, World.OrdersCluster, default)
+                await worker
+                    .GetRequiredService<UserRemovalLoop>()
+                    .RemoveAsync(terminating, World.OrdersCluster, default)
             );
 
             Assert.Null(await _platform.Api.GetAsync(Web.Manifest.Key, default));

@@ -13,22 +13,22 @@ namespace GitOpsKafka.Controllers.Runner;
 /// Thread-safe.
 /// </summary>
 /// <param name="delays">Null for a kind whose deletion has no delay.</param>
-internal abstract class ResourceRemover(
+internal abstract class ServerRemovalLoop(
+    ResourceType type,
     IKubernetesApi kubernetes,
     UncachedObserver observer,
     DelayRecorder? delays = null
-) : IResourceRemover
+) : RemovalLoop(type, kubernetes)
 {
     private const string UnprotectHint =
         "to allow the deletion, run kubectl patch --type=merge -p '{\"spec\":{\"deletionProtection\":false}}'";
 
-    public async Task<bool> RemoveAsync(KubeObject cached, ResourceKey cluster, CancellationToken cancellationToken)
+    protected override async Task<bool> FinalizeAsync(
+        KubeObject live,
+        ResourceKey cluster,
+        CancellationToken cancellationToken
+    )
     {
-        if (
-            await kubernetes.GetAsync(cached.Key, cancellationToken) is not { IsTerminating: true } live
-            || live.Uid != cached.Uid
-        )
-            return true;
         if (DeletionProtection.IsEnabled(live) && await MustRemoveAsync(live, cluster, cancellationToken))
         {
             await ReportHealthAsync(
@@ -72,7 +72,7 @@ internal abstract class ResourceRemover(
 
         if (!isRemoved)
             await PostponeAsync(live, cluster, cancellationToken);
-        await kubernetes.RemoveFinalizerAsync(live, MetadataKeys.TeardownFinalizer, cancellationToken);
+        await Kubernetes.RemoveFinalizerAsync(live, MetadataKeys.TeardownFinalizer, cancellationToken);
         return true;
     }
 
