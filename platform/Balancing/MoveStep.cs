@@ -37,15 +37,11 @@ public closed record MoveStep
         ImmutableArray<PartitionId> conflicting = canCancel
             ? [.. view.Reassignments.Where(move => ConflictsWith(move, request)).Select(move => move.Partition)]
             : [];
+        var maxBytes = bytesPerSecond * MaxBatchSeconds ?? long.MaxValue;
         return !conflicting.IsEmpty ? new Cancel(conflicting)
             : !view.Reassignments.IsEmpty ? new Wait(view.Reassignments)
             : plan.IsEmpty ? new Finish()
-            : new Begin(
-                MoveBatches.Split(
-                    plan.Moves,
-                    new BatchLimits(MaxConcurrentMoves, bytesPerSecond * MaxBatchSeconds ?? long.MaxValue)
-                )[0]
-            );
+            : new Begin(new MoveBatch(MoveBatches.Next(plan.Moves, MaxConcurrentMoves, maxBytes)));
     }
 
     /// <summary>

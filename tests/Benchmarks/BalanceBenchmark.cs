@@ -93,15 +93,8 @@ internal sealed class BalanceBenchmark : Benchmark
             "times",
             "the minimum is 1"
         );
-        var batches = await Samples.MeasureAsync(options.Runs, () =>
-            MoveBatches.Split(scaledIn.Moves, new BatchLimits(50, long.MaxValue))
-        );
-        report.Add(
-            "scale in: batches of 50",
-            batches.MedianMs,
-            "ms",
-            $"{MoveBatches.Split(scaledIn.Moves, new BatchLimits(50, long.MaxValue)).Length} batches"
-        );
+        var batch = await Samples.MeasureAsync(options.Runs, () => MoveBatches.Next(scaledIn.Moves, 50, long.MaxValue));
+        report.Add("scale in: next batch of 50", batch.MedianMs, "ms", $"of {scaledIn.Moves.Length} moves");
 
         var skewed = placement with
         {

@@ -67,9 +67,7 @@ public sealed class BalancerProperties
                 )
                 {
                     Assert.InRange(++batches, 1, 50);
-                    placement = placement.After(
-                        new MovePlan(MoveBatches.Split(plan.Moves, new BatchLimits(100, long.MaxValue))[0].Moves, [])
-                    );
+                    placement = placement.After(new MovePlan(MoveBatches.Next(plan.Moves, 100, long.MaxValue), []));
                 }
             },
             onlyRebalance: true

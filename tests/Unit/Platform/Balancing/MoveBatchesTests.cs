@@ -9,42 +9,36 @@ public sealed class MoveBatchesTests
     private const long Gi = Placements.Gi;
 
     [Fact]
-    public void Empty_plan_has_no_batches() => Assert.Empty(MoveBatches.Split([], new BatchLimits(10, Gi)));
+    public void Empty_plan_has_an_empty_batch() => Assert.Empty(MoveBatches.Next([], 10, Gi));
 
     [Fact]
     public void Batch_respects_the_move_limit() =>
         Assert.Equal(
             [4, 4, 2],
-            MoveBatches
-                .Split([.. Enumerable.Range(0, 10).Select(id => Move(id, 0, 1, 1))], new BatchLimits(4, Gi))
-                .Select(batch => batch.Moves.Length)
+            Split([.. Enumerable.Range(0, 10).Select(id => Move(id, 0, 1, 1))], 4, Gi).Select(batch => batch.Length)
         );
 
     [Fact]
     public void Small_moves_come_first() =>
         Assert.Equal(
             [2, 0, 1],
-            MoveBatches
-                .Split([Move(0, 0, 1, 2), Move(1, 0, 1, 3), Move(2, 0, 1, 1)], new BatchLimits(1, Gi))
-                .Select(batch => batch.Moves.Single().Partition)
+            Split([Move(0, 0, 1, 2), Move(1, 0, 1, 3), Move(2, 0, 1, 1)], 1, Gi)
+                .Select(batch => batch.Single().Partition)
         );
 
     [Fact]
     public void Move_on_a_busy_broker_is_deferred_behind_moves_on_other_brokers()
     {
-        var batches = MoveBatches.Split(
-            [Move(0, 0, 1, 6), Move(1, 0, 1, 7), Move(2, 2, 3, 8)],
-            new BatchLimits(10, 10)
-        );
+        var batches = Split([Move(0, 0, 1, 6), Move(1, 0, 1, 7), Move(2, 2, 3, 8)], 10, 10);
 
         Assert.Equal(
             [
                 [0, 2],
                 [1],
             ],
-            batches.Select(batch => batch.Moves.Select(move => move.Partition).ToArray())
+            batches.Select(batch => batch.Select(move => move.Partition).ToArray())
         );
-        Assert.Equal([14, 7], batches.Select(batch => batch.Moves.Sum(move => move.Bytes)));
+        Assert.Equal([14, 7], batches.Select(batch => batch.Sum(move => move.Bytes)));
     }
 
     [Fact]
@@ -54,9 +48,8 @@ public sealed class MoveBatchesTests
                 [0],
                 [1],
             ],
-            MoveBatches
-                .Split([Move(0, 0, 1, 5), Move(1, 0, 2, 50)], new BatchLimits(10, 10))
-                .Select(batch => batch.Moves.Select(move => move.Partition).ToArray())
+            Split([Move(0, 0, 1, 5), Move(1, 0, 2, 50)], 10, 10)
+                .Select(batch => batch.Select(move => move.Partition).ToArray())
         );
 
     [Fact]
@@ -76,9 +69,7 @@ public sealed class MoveBatchesTests
                 [5],
                 [0],
             ],
-            MoveBatches
-                .Split([reorder, Move(5, 0, 1, 8)], new BatchLimits(10, 10))
-                .Select(batch => batch.Moves.Select(move => move.Partition).ToArray())
+            Split([reorder, Move(5, 0, 1, 8)], 10, 10).Select(batch => batch.Select(move => move.Partition).ToArray())
         );
     }
 
@@ -98,9 +89,7 @@ public sealed class MoveBatchesTests
 
         Assert.Equal(
             [1, 1, 3],
-            MoveBatches
-                .Split([.. reorders, Move(0, 0, 1, 1), Move(1, 0, 1, 1)], new BatchLimits(1, Gi))
-                .Select(batch => batch.Moves.Length)
+            Split([.. reorders, Move(0, 0, 1, 1), Move(1, 0, 1, 1)], 1, Gi).Select(batch => batch.Length)
         );
     }
 
@@ -124,38 +113,57 @@ public sealed class MoveBatchesTests
         {
             var placement = Placements.Uneven(random);
             var plan = Balancer.Plan(placement, BalanceRequest.Rebalance, BalanceTolerance.Default);
-            var limits = new BatchLimits(random.Next(1, 20), random.Next(1, 2000) * 1_000_000L);
+            var (maxMoves, maxBytes) = (random.Next(1, 20), random.Next(1, 2000) * 1_000_000L);
 
-            var batches = MoveBatches.Split(plan.Moves, limits);
+            var batches = Split(plan.Moves, maxMoves, maxBytes);
 
             Assert.Equal(
                 plan.Moves,
                 batches
-                    .SelectMany(batch => batch.Moves)
+                    .SelectMany(batch => batch)
                     .OrderBy(move => move.Topic, StringComparer.Ordinal)
                     .ThenBy(move => move.Partition)
             );
-            Assert.All(batches.Where(batch => !batch.Moves[0].Added.IsEmpty), batch =>
-                Assert.InRange(batch.Moves.Length, 1, limits.Moves)
+            Assert.All(batches.Where(batch => !batch[0].Added.IsEmpty), batch =>
+                Assert.InRange(batch.Length, 1, maxMoves)
             );
             Assert.All(batches.SelectMany(BytesInFlight), bytes =>
-                Assert.True(bytes.Sum() <= limits.BytesPerBroker || bytes.Count(moveBytes => moveBytes > 0) == 1)
+                Assert.True(bytes.Sum() <= maxBytes || bytes.Count(moveBytes => moveBytes > 0) == 1)
             );
-            Assert.Equal(Print(batches), Print(MoveBatches.Split([.. plan.Moves.Reverse()], limits)));
+            Assert.Equal(Print(batches), Print(Split([.. plan.Moves.Reverse()], maxMoves, maxBytes)));
         }
     }
 
+    /// <summary>Takes one batch after another, until no move is left.</summary>
+    private static List<ImmutableArray<PartitionMove>> Split(
+        ImmutableArray<PartitionMove> moves,
+        int maxMoves,
+        long maxBytes
+    )
+    {
+        var batches = new List<ImmutableArray<PartitionMove>>();
+        while (!moves.IsEmpty)
+        {
+            var batch = MoveBatches.Next(moves, maxMoves, maxBytes);
+            Assert.NotEmpty(batch);
+            batches.Add(batch);
+            moves = moves.RemoveRange(batch);
+        }
+
+        return batches;
+    }
+
     /// <summary>Returns, for each broker, the bytes that it sends or receives for each move of the batch.</summary>
-    private static IEnumerable<long[]> BytesInFlight(MoveBatch batch) =>
-        from move in batch.Moves
+    private static IEnumerable<long[]> BytesInFlight(ImmutableArray<PartitionMove> batch) =>
+        from move in batch
         from broker in move.Added.Add(move.From[0])
         group broker == move.From[0] ? move.Bytes : move.Bytes / move.Added.Length by broker into loads
         select loads.ToArray();
 
-    private static string Print(ImmutableArray<MoveBatch> batches) =>
+    private static string Print(List<ImmutableArray<PartitionMove>> batches) =>
         string.Join(
             '\n',
-            batches.Select(batch => string.Join(' ', batch.Moves.Select(move => $"{move.Topic}-{move.Partition}")))
+            batches.Select(batch => string.Join(' ', batch.Select(move => $"{move.Topic}-{move.Partition}")))
         );
 
     private static PartitionMove Move(int id, int from, int to, long bytes) =>
