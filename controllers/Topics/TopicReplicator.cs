@@ -167,22 +167,15 @@ internal sealed class TopicReplicator(
         // Replicas move only toward a factor that the manifest sets.
         var step = ScalingText.DescribeStep(topic.TopicName, topic.Spec.ReplicationFactor!.Value);
         var statistics = RemainingMoves.Of(placement with { Reassignments = move.InProgress }, move.Plan);
-        var (moveStep, errors) = await mover.TakeStepAsync(
-            placement,
-            move.Plan,
-            BalanceRequest.Rebalance,
-            mayCancel: false,
-            cancellationToken
-        );
-        if (moveStep is MoveStep.Begin begin)
+        if (await mover.TakeStepAsync(placement, move.Plan, cancelFor: null, cancellationToken) is MoveStep.Begin begin)
         {
-            if (errors.Length == begin.Batch.Moves.Length)
+            if (begin is { Moves.IsEmpty: true, Errors: [var error, ..] })
                 return new StepResult.Requeue(
                     "PartitionsNotMoved",
-                    $"{errors[0].Partition} cannot be reassigned: {errors[0].Message}"
+                    $"{error.Partition} cannot be reassigned: {error.Message}"
                 );
             var live = observed.Find(run.Desired.Manifest.Key);
-            await reporter.ReportBatchStartedAsync(run, live, step, statistics, begin.Batch.ExceptFailed(errors));
+            await reporter.ReportBatchStartedAsync(run, live, step, statistics, begin.Moves);
             return new StepResult.Replan();
         }
 

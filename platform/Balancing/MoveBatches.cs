@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Platform.Balancing;
 
@@ -53,18 +52,4 @@ public static class MoveBatches
     /// </summary>
     private static IEnumerable<(int Broker, long Bytes)> TransferLoad(PartitionMove move) =>
         move.Added.Select(broker => (broker, move.Bytes / move.Added.Length)).Prepend((move.From[0], move.Bytes));
-}
-
-/// <summary>The moves that run concurrently. Immutable.</summary>
-/// <param name="Moves">Never empty. Either all moves copy data or none does.</param>
-public sealed record MoveBatch(ImmutableArray<PartitionMove> Moves)
-{
-    /// <summary>Returns the moves that started, given the errors that Kafka returned for the batch.</summary>
-    public ImmutableArray<PartitionMove> ExceptFailed(ImmutableArray<PartitionError> errors) =>
-        [
-            .. Moves.ExceptBy(errors.Select(error => error.Partition), move => new PartitionId(
-                move.Topic,
-                move.Partition
-            )),
-        ];
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Platform.Balancing;
 
@@ -47,6 +48,8 @@ public sealed record PartitionMove(
 
     /// <summary>The brokers that lose their replica.</summary>
     public ImmutableArray<int> Removed => From.RemoveRange(To);
+
+    public PartitionId ToPartitionId() => new(Topic, Partition);
 
     /// <summary>Formats the move, such as <c>orders-3: 1, 2, 3 → 4, 2, 3 (broker 1 is drained)</c>.</summary>
     public override string ToString() =>

@@ -23,25 +23,20 @@ public closed record MoveStep
     private const int MaxConcurrentMoves = 100;
 
     /// <param name="plan">The plan that was computed from the same view.</param>
-    /// <param name="request">The request that the plan fulfills.</param>
+    /// <param name="cancelFor">
+    /// The request that the plan fulfills, to cancel the conflicting moves of an earlier one; null to cancel none.
+    /// </param>
     /// <param name="bytesPerSecond">The rate at which one broker may send or receive, or null for no limit.</param>
-    /// <param name="canCancel">Whether to cancel conflicting moves that were started for an earlier request.</param>
-    public static MoveStep Next(
-        KafkaPlacementView view,
-        MovePlan plan,
-        BalanceRequest request,
-        long? bytesPerSecond,
-        bool canCancel
-    )
+    public static MoveStep Next(KafkaPlacementView view, MovePlan plan, BalanceRequest? cancelFor, long? bytesPerSecond)
     {
-        ImmutableArray<PartitionId> conflicting = canCancel
-            ? [.. view.Reassignments.Where(move => ConflictsWith(move, request)).Select(move => move.Partition)]
-            : [];
+        ImmutableArray<PartitionId> conflicting = cancelFor is null
+            ? []
+            : [.. view.Reassignments.Where(move => ConflictsWith(move, cancelFor)).Select(move => move.Partition)];
         var maxBytes = bytesPerSecond * MaxBatchSeconds ?? long.MaxValue;
         return !conflicting.IsEmpty ? new Cancel(conflicting)
             : !view.Reassignments.IsEmpty ? new Wait(view.Reassignments)
             : plan.IsEmpty ? new Finish()
-            : new Begin(new MoveBatch(MoveBatches.Next(plan.Moves, MaxConcurrentMoves, maxBytes)));
+            : new Begin(MoveBatches.Next(plan.Moves, MaxConcurrentMoves, maxBytes));
     }
 
     /// <summary>
@@ -57,7 +52,20 @@ public closed record MoveStep
 
     public sealed record Wait(ImmutableArray<ReassignmentView> Moving) : MoveStep;
 
-    public sealed record Begin(MoveBatch Batch) : MoveStep;
+    /// <param name="Moves">
+    /// The moves that run concurrently. Either all copy data or none does. Empty only if all have failed.
+    /// </param>
+    public sealed record Begin(ImmutableArray<PartitionMove> Moves) : MoveStep
+    {
+        /// <summary>Why the other moves of the batch have not started.</summary>
+        public ImmutableArray<PartitionError> Errors { get; private init; } = [];
+
+        public Begin ExceptFailed(ImmutableArray<PartitionError> errors) =>
+            new([.. Moves.ExceptBy(errors.Select(error => error.Partition), move => move.ToPartitionId())])
+            {
+                Errors = Errors.AddRange(errors),
+            };
+    }
 
     /// <summary>All replicas are in their desired place.</summary>
     public sealed record Finish : MoveStep;

@@ -86,11 +86,11 @@ public static class MoveThrottle
     }
 
     /// <summary>Returns the reassignments that Kafka will report after the batch starts.</summary>
-    public static IEnumerable<ReassignmentView> ToReassignments(MoveBatch batch) =>
+    public static IEnumerable<ReassignmentView> ToReassignments(ImmutableArray<PartitionMove> batch) =>
         batch
-            .Moves.Where(move => !move.Added.IsEmpty)
+            .Where(move => !move.Added.IsEmpty)
             .Select(move => new ReassignmentView(
-                new PartitionId(move.Topic, move.Partition),
+                move.ToPartitionId(),
                 [.. move.To, .. move.Removed],
                 move.Added,
                 move.Removed

@@ -18,14 +18,14 @@ internal static class LogDirReservations
     public static async Task<ImmutableArray<PartitionError>> ReserveAsync(
         IKafkaAdmin kafka,
         KafkaPlacementView view,
-        MoveBatch batch,
+        ImmutableArray<PartitionMove> batch,
         CancellationToken cancellationToken
     )
     {
         var incoming =
-            from move in batch.Moves
+            from move in batch
             from broker in move.Added
-            group (new PartitionId(move.Topic, move.Partition), move.Bytes / move.Added.Length) by broker;
+            group (move.ToPartitionId(), move.Bytes / move.Added.Length) by broker;
         var errors = new List<PartitionError>();
         foreach (var replicas in incoming)
         {

@@ -54,39 +54,40 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
 
     /// <summary>Takes the next step of the plan.</summary>
     /// <param name="view">The current placement, from which <paramref name="plan"/> was computed.</param>
-    /// <param name="mayCancel">
-    /// Whether to cancel reassignments that were started for an earlier request. Set it only once, because a
+    /// <param name="cancelFor">
+    /// Cancels the reassignments of an earlier request that conflict with this one. Set it only once, because a
     /// reassignment that this plan needs can look like one of those.
     /// </param>
-    /// <returns>The step that was taken, and the errors of individual partitions.</returns>
+    /// <returns>The step that was taken. A batch has only the moves that have started.</returns>
     /// <exception cref="ServerApiException">
     /// A request to Kafka failed. Observe the placement again and retry.
     /// </exception>
-    public async Task<(MoveStep Step, ImmutableArray<PartitionError> Errors)> TakeStepAsync(
+    public async Task<MoveStep> TakeStepAsync(
         KafkaPlacementView view,
         MovePlan plan,
-        BalanceRequest request,
-        bool mayCancel,
+        BalanceRequest? cancelFor,
         CancellationToken cancellationToken
     )
     {
         _isIdle = false;
-        var step = MoveStep.Next(view, plan, request, bytesPerSecond, mayCancel);
+        var step = MoveStep.Next(view, plan, cancelFor, bytesPerSecond);
         switch (step)
         {
             case MoveStep.Cancel cancel:
-                return (step, await kafka.CancelReassignmentsAsync(cancel.Partitions, cancellationToken));
+                await kafka.CancelReassignmentsAsync(cancel.Partitions, cancellationToken);
+                return step;
             case MoveStep.Wait wait:
                 await ThrottleAsync(view, wait.Moving, cancellationToken);
-                return (step, []);
+                return step;
             case MoveStep.Begin begin:
-                var unplaced = await LogDirReservations.ReserveAsync(kafka, view, begin.Batch, cancellationToken);
-                return begin.Batch.ExceptFailed(unplaced) is { IsEmpty: false } moves
-                    ? (step, unplaced.AddRange(await BeginAsync(view, new MoveBatch(moves), cancellationToken)))
-                    : (step, unplaced);
+                var unplaced = await LogDirReservations.ReserveAsync(kafka, view, begin.Moves, cancellationToken);
+                var placed = begin.ExceptFailed(unplaced);
+                return placed.Moves.IsEmpty
+                    ? placed
+                    : placed.ExceptFailed(await BeginAsync(view, placed.Moves, cancellationToken));
             default:
                 await FinishAsync(view, cancellationToken);
-                return (step, []);
+                return step;
         }
     }
 
@@ -121,26 +122,20 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
     /// </summary>
     private async Task<ImmutableArray<PartitionError>> BeginAsync(
         KafkaPlacementView view,
-        MoveBatch batch,
+        ImmutableArray<PartitionMove> batch,
         CancellationToken cancellationToken
     )
     {
         _throttledTopics = null;
-        if (!batch.Moves[0].Added.IsEmpty)
+        if (!batch[0].Added.IsEmpty)
             await Throttle.SetAsync(
                 bytesPerSecond,
                 MoveThrottle.TopicsOf(view),
                 [.. MoveThrottle.ToReassignments(batch)],
                 cancellationToken
             );
-        return await ReassignAsync(
-            [
-                .. batch
-                    .Moves.Select(move => new PartitionPlacement(new PartitionId(move.Topic, move.Partition), move.To))
-                    .Chunk(MaxPartitionsPerRequest),
-            ],
-            cancellationToken
-        );
+        var placements = batch.Select(move => new PartitionPlacement(move.ToPartitionId(), move.To));
+        return await ReassignAsync([.. placements.Chunk(MaxPartitionsPerRequest)], cancellationToken);
     }
 
     /// <summary>

@@ -122,13 +122,7 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
             await SetMinIsrAsync(run, goal, "1", cancellationToken);
 
         run.Mover ??= new ReplicaMover(admin, MoveThrottle.RateLimit(run.Cluster.Spec.Rebalance));
-        var (step, errors) = await run.Mover.TakeStepAsync(
-            placement,
-            plan,
-            BalanceRequest.Rebalance,
-            mayCancel: false,
-            cancellationToken
-        );
+        var step = await run.Mover.TakeStepAsync(placement, plan, cancelFor: null, cancellationToken);
         var (description, remaining) = (
             ScalingText.DescribeStep(goal.Topic, goal.Factor),
             RemainingMoves.Of(placement, plan)
@@ -142,10 +136,10 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
             };
         }
 
-        if (begin.Batch.ExceptFailed(errors) is not { IsEmpty: false } started)
-            return run.WaitAside($"Kafka to move {errors[0].Partition}: {errors[0].Message}");
+        if (begin is { Moves.IsEmpty: true, Errors: [var error, ..] })
+            return run.WaitAside($"Kafka to move {error.Partition}: {error.Message}");
 
-        await reporter.ReportBatchStartedAsync(run, run.Live, description, remaining, started);
+        await reporter.ReportBatchStartedAsync(run, run.Live, description, remaining, begin.Moves);
         return new ClusterStepResult.Replan();
     }
 

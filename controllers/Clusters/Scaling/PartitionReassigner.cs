@@ -66,14 +66,8 @@ internal sealed class PartitionReassigner(
 
         if (operation is not null && placement.Reassignments.IsEmpty && !plan.IsEmpty)
             await operation.StartAsync(cancellationToken);
-        var (step, errors) = await run.Mover.TakeStepAsync(
-            placement,
-            plan,
-            moves.Request,
-            mayCancel: !run.Moves.HasCanceledMoves,
-            cancellationToken
-        );
-        switch (step)
+        var cancelFor = run.Moves.HasCanceledMoves ? null : moves.Request;
+        switch (await run.Mover.TakeStepAsync(placement, plan, cancelFor, cancellationToken))
         {
             case MoveStep.Finish:
                 run.Pausing.MovesBeganAt = null;
@@ -86,13 +80,12 @@ internal sealed class PartitionReassigner(
                 run.Moves.HasCanceledMoves = true;
                 run.CompletedSteps.Add($"cancel {Print.Count(cancel.Partitions.Length, "obsolete reassignment")}");
                 return new ClusterStepResult.Replan();
-            case MoveStep.Begin begin when errors.Length < begin.Batch.Moves.Length:
+            case MoveStep.Begin { Moves.IsEmpty: true, Errors: [var error, ..] }:
+                return new ClusterStepResult.Wait($"Kafka to move {error.Partition}: {error.Message}");
+            case MoveStep.Begin begin:
                 run.Pausing.MovesBeganAt ??= time.GetUtcNow();
-                var started = begin.Batch.ExceptFailed(errors);
-                await moveReporter.ReportBatchStartedAsync(run, run.Live, DescribeStep(moves), statistics, started);
+                await moveReporter.ReportBatchStartedAsync(run, run.Live, DescribeStep(moves), statistics, begin.Moves);
                 return new ClusterStepResult.Replan();
-            case MoveStep.Begin:
-                return new ClusterStepResult.Wait($"Kafka to move {errors[0].Partition}: {errors[0].Message}");
             default:
                 await moveReporter.ReportCopyProgressAsync(run, DescribeStep(moves), statistics, cancellationToken);
                 var text = run.Moves.Describe(statistics, time);

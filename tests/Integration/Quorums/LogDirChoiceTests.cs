@@ -40,19 +40,18 @@ public sealed class LogDirChoiceTests
             new(new LogDirView(free, 1000, 900, IsOffline: false), []),
         ]);
         var moves = Enumerable.Range(0, Partitions).Select(id => new PartitionMove(Topic, id, [0], [1], 100, "drain"));
-        var (_, errors) = await new ReplicaMover(admin, bytesPerSecond: null).TakeStepAsync(
+        var step = await new ReplicaMover(admin, bytesPerSecond: null).TakeStepAsync(
             before with
             {
                 LogDirs = before.LogDirs.SetItem(1, volumes),
             },
             new MovePlan([.. moves], []),
-            BalanceRequest.Rebalance,
-            mayCancel: false,
+            cancelFor: null,
             default
         );
         await WaitForAsync(admin, view => view.Partitions.All(partition => partition.Replicas is [1]));
 
-        Assert.Empty(errors);
+        Assert.Empty(Assert.IsType<MoveStep.Begin>(step).Errors);
         Assert.Empty(Directory.GetDirectories(full, $"{Topic}-*"));
         Assert.Equal(Partitions, Directory.GetDirectories(free, $"{Topic}-*").Length);
     }

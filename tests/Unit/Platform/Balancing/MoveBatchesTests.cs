@@ -100,9 +100,9 @@ public sealed class MoveBatchesTests
 
         Assert.Equal(
             [0, 2],
-            new MoveBatch([Move(0, 0, 1, 1), Move(1, 0, 1, 1), Move(2, 0, 1, 1)])
+            new MoveStep.Begin([Move(0, 0, 1, 1), Move(1, 0, 1, 1), Move(2, 0, 1, 1)])
                 .ExceptFailed([error])
-                .Select(move => move.Partition)
+                .Moves.Select(move => move.Partition)
         );
     }
 

@@ -22,7 +22,7 @@ public sealed class MoveStepTests
         var moving = new ReassignmentView(FirstPartition, [1, 2, 0], [2], [0]);
 
         Assert.IsType<MoveStep.Wait>(Next(Plan, Drain(0), moving));
-        Assert.Equal("orders", Assert.IsType<MoveStep.Begin>(Next(Plan, Drain(0))).Batch.Moves[0].Topic);
+        Assert.Equal("orders", Assert.IsType<MoveStep.Begin>(Next(Plan, Drain(0))).Moves[0].Topic);
         Assert.IsType<MoveStep.Finish>(Next(new MovePlan([], []), Drain(0)));
     }
 
@@ -42,7 +42,7 @@ public sealed class MoveStepTests
         );
         Assert.IsType<MoveStep.Wait>(Next(Plan, Drain(3), draining));
         Assert.IsType<MoveStep.Wait>(Next(Plan, new BalanceRequest([], [3]), filling));
-        Assert.IsType<MoveStep.Wait>(MoveStep.Next(View(filling), Plan, Drain(3), null, canCancel: false));
+        Assert.IsType<MoveStep.Wait>(MoveStep.Next(View(filling), Plan, cancelFor: null, bytesPerSecond: null));
     }
 
     [Theory]
@@ -197,7 +197,7 @@ public sealed class MoveStepTests
     }
 
     private static MoveStep Next(MovePlan plan, BalanceRequest request, params ReassignmentView[] moving) =>
-        MoveStep.Next(View(moving), plan, request, null, canCancel: true);
+        MoveStep.Next(View(moving), plan, request, bytesPerSecond: null);
 
     private static BalanceRequest Drain(int broker) => new([broker], []);
 

@@ -106,11 +106,9 @@ public sealed class MoveEventTests
             ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirContents>>>.Empty
         );
 
-        var begin = Assert.IsType<MoveStep.Begin>(
-            MoveStep.Next(view, plan, new BalanceRequest([1000], []), null, canCancel: false)
-        );
+        var begin = Assert.IsType<MoveStep.Begin>(MoveStep.Next(view, plan, cancelFor: null, bytesPerSecond: null));
 
-        Assert.InRange(Seal(Restart with { Moves = begin.Batch.Moves }).Length, 0, MaxRecordBytes / 4);
+        Assert.InRange(Seal(Restart with { Moves = begin.Moves }).Length, 0, MaxRecordBytes / 4);
     }
 
     private static byte[] Seal(PlatformEvent data) =>

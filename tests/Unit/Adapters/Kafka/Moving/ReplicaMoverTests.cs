@@ -29,20 +29,21 @@ public sealed class ReplicaMoverTests
     {
         var kafka = new ControllerFake(unreachableAfter: int.MaxValue);
 
-        var (step, errors) = await MoveAsync(kafka);
+        var begin = Assert.IsType<MoveStep.Begin>(await MoveAsync(kafka));
 
-        Assert.Equal(4_500, Assert.IsType<MoveStep.Begin>(step).Batch.Moves.Length);
-        Assert.Empty(errors);
+        Assert.Equal(4_500, begin.Moves.Length);
+        Assert.Empty(begin.Errors);
         Assert.Equal([2_000, 2_000, 500], kafka.RequestSizes);
     }
 
     [Fact]
     public async Task Moves_that_had_not_started_when_Kafka_became_unreachable_are_reported_as_errors()
     {
-        var (_, errors) = await MoveAsync(new ControllerFake(unreachableAfter: 1));
+        var begin = Assert.IsType<MoveStep.Begin>(await MoveAsync(new ControllerFake(unreachableAfter: 1)));
 
-        Assert.Equal(Enumerable.Range(2_000, 2_500), errors.Select(error => error.Partition.Number));
-        Assert.Equal("no broker answered in 15 s", errors[0].Message);
+        Assert.Equal(Enumerable.Range(0, 2_000), begin.Moves.Select(move => move.Partition));
+        Assert.Equal(Enumerable.Range(2_000, 2_500), begin.Errors.Select(error => error.Partition.Number));
+        Assert.Equal("no broker answered in 15 s", begin.Errors[0].Message);
         await Assert.ThrowsAsync<ServerApiException>(() => MoveAsync(new ControllerFake(unreachableAfter: 0)));
     }
 
@@ -55,17 +56,17 @@ public sealed class ReplicaMoverTests
             new(new LogDirView("/second", 1000, 500, IsOffline: false), []),
         ]);
 
-        var (_, errors) = await new ReplicaMover(kafka, bytesPerSecond: null).TakeStepAsync(
+        var step = await new ReplicaMover(kafka, bytesPerSecond: null).TakeStepAsync(
             View with
             {
                 LogDirs = View.LogDirs.Add(1, volumes),
             },
             new MovePlan([new PartitionMove("orders.v1", 0, [0], [1], 600, "broker 0 is drained")], []),
-            BalanceRequest.Rebalance,
-            mayCancel: false,
+            cancelFor: null,
             default
         );
 
+        var errors = Assert.IsType<MoveStep.Begin>(step).Errors;
         Assert.StartsWith("broker 1 has no room", Assert.Single(errors).Message, StringComparison.Ordinal);
         Assert.Empty(kafka.RequestSizes);
     }
@@ -98,17 +99,7 @@ public sealed class ReplicaMoverTests
                 .. moving.Select(topic => new ReassignmentView(new PartitionId(topic, 0), [2, 1, 0], [2], [0])),
             ],
         };
-        Assert.IsType<MoveStep.Wait>(
-            (
-                await mover.TakeStepAsync(
-                    view,
-                    new MovePlan([], []),
-                    BalanceRequest.Rebalance,
-                    mayCancel: false,
-                    default
-                )
-            ).Step
-        );
+        Assert.IsType<MoveStep.Wait>(await mover.TakeStepAsync(view, new MovePlan([], []), cancelFor: null, default));
         return kafka.ThrottledTopics;
     }
 
@@ -116,14 +107,8 @@ public sealed class ReplicaMoverTests
     /// Runs one step with a throttle limit. The mover sets no throttle when it copies no data, so the controller
     /// receives only reassignment requests.
     /// </summary>
-    private static Task<(MoveStep Step, ImmutableArray<PartitionError> Faults)> MoveAsync(ControllerFake kafka) =>
-        new ReplicaMover(kafka, bytesPerSecond: 1_000_000).TakeStepAsync(
-            View,
-            LeaderChanges,
-            BalanceRequest.Rebalance,
-            mayCancel: false,
-            default
-        );
+    private static Task<MoveStep> MoveAsync(ControllerFake kafka) =>
+        new ReplicaMover(kafka, bytesPerSecond: 1_000_000).TakeStepAsync(View, LeaderChanges, cancelFor: null, default);
 
     /// <summary>A fake controller that records reassignment requests.</summary>
     /// <param name="unreachableAfter">
