@@ -31,7 +31,6 @@ internal static partial class DeletionGateRule
         "IKafkaUsers.RemoveAclsAsync",
         "IKubernetesApi.RemoveFinalizerAsync",
         "ReplicaThrottle.RemoveAsync",
-        "ReplicaThrottle.RemoveRatesAsync",
     ];
 
     private static readonly Type[] Ports =

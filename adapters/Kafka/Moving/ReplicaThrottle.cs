@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Observation;
@@ -8,8 +9,8 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Adapters.Kafka.Moving;
 
 /// <summary>
-/// Sets and removes the replication throttle for reassignments. The broker rates are set first and removed last, so if
-/// no broker has a rate, no topic is throttled either. Not thread-safe.
+/// Sets and removes the throttles for reassignments and for moves between log directories. The broker rates are set
+/// first and removed last, so if no broker has a rate, no topic is throttled either. Not thread-safe.
 /// </summary>
 public sealed class ReplicaThrottle(IKafkaAdmin kafka)
 {
@@ -39,7 +40,7 @@ public sealed class ReplicaThrottle(IKafkaAdmin kafka)
         CancellationToken cancellationToken
     )
     {
-        await SetRatesAsync($"{bytesPerSecond ?? long.MaxValue}", _ => true, cancellationToken);
+        await SetRatesAsync(bytesPerSecond ?? long.MaxValue, _ => true, cancellationToken);
         await SetThrottledReplicasAsync(topics, moving, cancellationToken);
     }
 
@@ -58,8 +59,13 @@ public sealed class ReplicaThrottle(IKafkaAdmin kafka)
             : SetThrottledReplicasAsync([topic], [], cancellationToken);
 
     /// <summary>Changes the rate of some brokers, and keeps the throttled replicas.</summary>
-    public Task SetRatesAsync(long bytesPerSecond, Func<int, bool> isSelected, CancellationToken cancellationToken) =>
-        SetRatesAsync($"{bytesPerSecond}", isSelected, cancellationToken);
+    /// <param name="bytesPerSecond">Null removes the rate.</param>
+    public Task SetRatesAsync(long? bytesPerSecond, Func<int, bool> isSelected, CancellationToken cancellationToken) =>
+        WriteRatesAsync(RateKeys, bytesPerSecond, isSelected, cancellationToken);
+
+    /// <summary>Sets the rate for moves between log directories on all live brokers, or removes it for null.</summary>
+    public Task SetLogDirRateAsync(long? bytesPerSecond, CancellationToken cancellationToken) =>
+        WriteRatesAsync([MoveThrottle.LogDirRate], bytesPerSecond, _ => true, cancellationToken);
 
     /// <summary>
     /// Sets the throttled replicas of these topics to exactly the replicas that are being reassigned.
@@ -89,18 +95,12 @@ public sealed class ReplicaThrottle(IKafkaAdmin kafka)
         await SetRatesAsync(null, _ => true, cancellationToken);
     }
 
-    /// <summary>
-    /// Removes the rate from the given brokers only. The other brokers may need theirs for reassignments that another
-    /// client started.
-    /// </summary>
-    public Task RemoveRatesAsync(ImmutableSortedSet<int> brokers, CancellationToken cancellationToken) =>
-        SetRatesAsync(null, brokers.Contains, cancellationToken);
+    /// <summary>Returns whether any live broker has a per-broker rate for reassignments.</summary>
+    public Task<bool> IsSetAsync(CancellationToken cancellationToken) => HasRateAsync(RateKeys, cancellationToken);
 
-    /// <summary>Returns whether any live broker has a per-broker throttle rate.</summary>
-    public async Task<bool> IsSetAsync(CancellationToken cancellationToken) =>
-        (await kafka.DescribeBrokerConfigsAsync(cancellationToken)).Brokers.Values.Any(settings =>
-            RateKeys.Any(name => settings.GetValueOrDefault(name)?.PerBroker is not null)
-        );
+    /// <summary>Like <see cref="IsSetAsync"/>, but the rate for log directories counts too.</summary>
+    public Task<bool> IsAnySetAsync(CancellationToken cancellationToken) =>
+        HasRateAsync([.. RateKeys, MoveThrottle.LogDirRate], cancellationToken);
 
     /// <summary>Adds the settings that this instance has written, because a broker may not report them yet.</summary>
     private TopicView WithOwnSettings(TopicView topic)
@@ -118,16 +118,24 @@ public sealed class ReplicaThrottle(IKafkaAdmin kafka)
         };
     }
 
-    private async Task SetRatesAsync(string? rate, Func<int, bool> isSelected, CancellationToken cancellationToken)
+    private async Task<bool> HasRateAsync(string[] keys, CancellationToken cancellationToken) =>
+        (await kafka.DescribeBrokerConfigsAsync(cancellationToken)).Brokers.Values.Any(settings =>
+            keys.Any(name => settings.GetValueOrDefault(name)?.PerBroker is not null)
+        );
+
+    private async Task WriteRatesAsync(
+        string[] keys,
+        long? bytesPerSecond,
+        Func<int, bool> isSelected,
+        CancellationToken cancellationToken
+    )
     {
+        var rate = bytesPerSecond?.ToString(CultureInfo.InvariantCulture);
+        var change = keys.ToDictionary(name => name, _ => rate, StringComparer.Ordinal);
         foreach (var (broker, settings) in (await kafka.DescribeBrokerConfigsAsync(cancellationToken)).Brokers)
         {
-            if (isSelected(broker) && RateKeys.Any(name => settings.GetValueOrDefault(name)?.PerBroker != rate))
-                await kafka.AlterBrokerConfigAsync(
-                    broker,
-                    RateKeys.ToDictionary(name => name, _ => rate, StringComparer.Ordinal),
-                    cancellationToken
-                );
+            if (isSelected(broker) && keys.Any(name => settings.GetValueOrDefault(name)?.PerBroker != rate))
+                await kafka.AlterBrokerConfigAsync(broker, change, cancellationToken);
         }
     }
 }

@@ -111,7 +111,7 @@ internal sealed class BrokerDrainStep(
         var throttle = run.Mover?.Throttle ?? new ReplicaThrottle(kafka.For(run.Cluster.Key));
         return placement.Reassignments.IsEmpty
             ? throttle.RemoveAsync(MoveThrottle.TopicsOf(placement), cancellationToken)
-            : throttle.RemoveRatesAsync(leaving, cancellationToken);
+            : throttle.SetRatesAsync(bytesPerSecond: null, leaving.Contains, cancellationToken);
     }
 
     /// <summary>

@@ -57,10 +57,7 @@ internal sealed class ThrottleLoop(IKafkaAdminProvider kafka, ILogger<ThrottleLo
         var throttle = new ReplicaThrottle(admin);
         try
         {
-            if (
-                !await throttle.IsSetAsync(cancellationToken)
-                && !await LogDirThrottle.IsSetAsync(admin, cancellationToken)
-            )
+            if (!await throttle.IsAnySetAsync(cancellationToken))
                 return false;
             var view = await admin.DescribePlacementAsync(cancellationToken);
             if (view.IsMoving)
@@ -73,7 +70,7 @@ internal sealed class ThrottleLoop(IKafkaAdminProvider kafka, ILogger<ThrottleLo
             if (!wasIdle)
                 return true;
             await throttle.RemoveAsync(MoveThrottle.TopicsOf(view), cancellationToken);
-            await LogDirThrottle.SetAsync(admin, bytesPerSecond: null, cancellationToken);
+            await throttle.SetLogDirRateAsync(bytesPerSecond: null, cancellationToken);
             logger.ThrottleRemoved(cluster);
             return false;
         }

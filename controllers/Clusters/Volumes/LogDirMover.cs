@@ -30,9 +30,10 @@ internal sealed class LogDirMover(IKafkaAdminProvider kafka, OutcomeReporter rep
         var remaining = plans.Values.Sum(plan => plan.Remaining.Count());
         progress.Total = Math.Max(progress.Total, remaining);
         run.RecordOnce(step);
+        var rate = MoveThrottle.RateLimit(run.Cluster.Spec.Rebalance);
         // ThrottleLoop removes a throttle that is idle for minutes.
         if (!progress.IsThrottled || plans.Values.Any(plan => plan.Copying.IsEmpty))
-            await LogDirThrottle.SetAsync(admin, MoveThrottle.RateLimit(run.Cluster.Spec.Rebalance), cancellationToken);
+            await new ReplicaThrottle(admin).SetLogDirRateAsync(rate, cancellationToken);
         progress.IsThrottled = true;
 
         string? failure = null;
@@ -69,7 +70,10 @@ internal sealed class LogDirMover(IKafkaAdminProvider kafka, OutcomeReporter rep
     /// <summary>Removes the throttle, even if an earlier run has set it.</summary>
     public async Task FinishAsync(ClusterRun run, CancellationToken cancellationToken)
     {
-        await LogDirThrottle.SetAsync(kafka.For(run.Cluster.Key), bytesPerSecond: null, cancellationToken);
+        await new ReplicaThrottle(kafka.For(run.Cluster.Key)).SetLogDirRateAsync(
+            bytesPerSecond: null,
+            cancellationToken
+        );
         run.LogDirs.IsThrottled = false;
     }
 
