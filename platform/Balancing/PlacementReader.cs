@@ -30,7 +30,7 @@ public static class PlacementReader
             [
                 .. view.Cluster.Brokers.Select(broker => new PlacementBroker(broker.Id, broker.Rack)
                 {
-                    Capacity = Capacity(view.LogDirs.GetValueOrDefault(broker.Id)),
+                    Capacity = Capacity(view.FindLogDirs(broker.Id) ?? []),
                 }),
             ],
             [
@@ -60,7 +60,7 @@ public static class PlacementReader
         {
             if (load.Broker.Capacity is null)
                 return load.Broker;
-            var directories = ((Observed<ImmutableArray<LogDirContents>>.Known)view.LogDirs[load.Broker.Id]).Value;
+            var directories = view.FindLogDirs(load.Broker.Id)!.Value;
             var room = directories
                 .Select(directory =>
                     directory.LogDir.UsableBytes - (long)(directory.LogDir.TotalBytes * CautiousDiskFraction)
@@ -88,11 +88,9 @@ public static class PlacementReader
     /// Returns the space that replicas use plus the free space, minus the reserve. A failed disk holds nothing. If all
     /// its disks have failed, the broker is about to terminate.
     /// </summary>
-    private static long? Capacity(Observed<ImmutableArray<LogDirContents>>? logDirs)
+    private static long? Capacity(ImmutableArray<LogDirContents> logDirs)
     {
-        var directories = logDirs is Observed<ImmutableArray<LogDirContents>>.Known known
-            ? known.Value.Where(directory => !directory.LogDir.IsOffline).ToList()
-            : [];
+        var directories = logDirs.Where(directory => !directory.LogDir.IsOffline).ToList();
         if (directories.Count == 0 || directories.Exists(directory => directory.LogDir.UsedRatio is null))
             return null;
         var free = directories.Sum(directory =>

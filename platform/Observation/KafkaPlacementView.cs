@@ -30,6 +30,10 @@ public sealed record KafkaPlacementView(
             .SelectMany(broker => broker.Value)
             .Any(directory => directory.Replicas.Any(replica => replica.IsFuture));
 
+    /// <returns>The log directories of a broker; null if it has not reported them.</returns>
+    public ImmutableArray<LogDirContents>? FindLogDirs(int broker) =>
+        (LogDirs.GetValueOrDefault(broker) as Observed<ImmutableArray<LogDirContents>>.Known)?.Value;
+
     /// <summary>Omits the partitions that have no replica on a running broker, and so cannot be copied.</summary>
     public KafkaPlacementView WithoutUnreachablePartitions()
     {

@@ -29,11 +29,9 @@ internal static class LogDirReservations
         var errors = new List<PartitionError>();
         foreach (var replicas in incoming)
         {
-            if (
-                view.LogDirs.GetValueOrDefault(replicas.Key) is not Observed<ImmutableArray<LogDirContents>>.Known known
-            )
+            if (view.FindLogDirs(replicas.Key) is not { } directories)
                 continue;
-            var (paths, withoutRoom) = LogDirPlanner.Place([.. replicas], known.Value);
+            var (paths, withoutRoom) = LogDirPlanner.Place([.. replicas], directories);
             errors.AddRange(withoutRoom.Select(partition => DescribeShortage(partition, replicas.Key)));
             if (paths.Count == 0)
                 continue;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -49,16 +48,9 @@ public static class TopicReplicas
     /// </summary>
     public static bool AreStoredOn(int brokers, TopicView view, KafkaPlacementView placement)
     {
-        var replicas = placement
-            .LogDirs.Values.OfType<Observed<ImmutableArray<LogDirContents>>.Known>()
-            .SelectMany(logDirs => logDirs.Value)
-            .SelectMany(logDir => logDir.Replicas)
-            .Where(replica => replica.Partition.Topic == view.Name && !replica.IsFuture)
-            .ToLookup(replica => replica.Partition);
+        var replicas = RemainingMoves.ReplicaSizes(placement.LogDirs);
         return view.Partitions.All(partition =>
-            partition.Replicas.All(broker =>
-                placement.LogDirs.GetValueOrDefault(broker) is Observed<ImmutableArray<LogDirContents>>.Known
-            )
+            partition.Replicas.All(broker => placement.FindLogDirs(broker) is not null)
             && replicas[new PartitionId(view.Name, partition.Id)].Count() == brokers
         );
     }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
@@ -206,10 +205,7 @@ internal static class PartitionMovePlanning
             select role.IdOffset + pod.Ordinal;
         return ready
             .Where(leaving.Contains)
-            .All(id =>
-                view.LogDirs.GetValueOrDefault(id) is Observed<ImmutableArray<LogDirContents>>.Known known
-                && known.Value.All(directory => directory.Replicas.IsEmpty)
-            );
+            .All(id => view.FindLogDirs(id)?.All(directory => directory.Replicas.IsEmpty) == true);
     }
 
     /// <summary>

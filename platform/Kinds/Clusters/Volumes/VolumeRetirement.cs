@@ -116,10 +116,7 @@ public static class VolumeRetirement
     private static VolumeDrain PlanBroker(NodeRoleView role, int ordinal, KafkaPlacementView? placement)
     {
         var drain = new VolumeDrain(role.IdOffset + ordinal, role.PodName(ordinal));
-        if (
-            placement?.LogDirs.GetValueOrDefault(drain.Broker)
-            is not Observed<ImmutableArray<LogDirContents>>.Known { Value: var reported }
-        )
+        if (placement?.FindLogDirs(drain.Broker) is not { } reported)
             return drain;
         var sources = reported.Where(directory => !role.LogDirs.Contains(directory.LogDir.Path)).ToList();
         return drain with
