@@ -111,13 +111,7 @@ public sealed class HealingDecision(
             || ScalePlan.PlacementOf(_cluster, live.Uid, observed) is not { } placement
         )
             return "Kafka to report its partitions";
-        var moves = PartitionMovePlanning.Of(
-            request,
-            request,
-            _cluster,
-            placement.WithoutUnreachablePartitions(),
-            observed
-        );
+        var moves = PartitionMovePlanning.Of(request, _cluster, placement.WithoutUnreachablePartitions(), observed);
         // A partition that has only this replica cannot move, but it must not delay the others.
         var relevant =
             moves.Plan!.Replicas == 0 && !moves.CannotDrain

@@ -86,9 +86,6 @@ internal static class RebalancePlanning
         var view = ScalePlan.PlacementOf(cluster, live!.Uid, observed);
         if (automatic is not null)
             view = view?.WithoutUnreachablePartitions();
-        return PartitionMovePlanning.Of(request, request, cluster, view, observed, policy) with
-        {
-            Reason = automatic?.Reason,
-        };
+        return PartitionMovePlanning.Of(request, cluster, view, observed, policy) with { Reason = automatic?.Reason };
     }
 }

@@ -4,7 +4,6 @@ using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -23,27 +22,20 @@ internal static class PartitionMovePlanning
 
     private const int MaxListedTopics = 5;
 
-    public static ClusterEffect.MovePartitions Of(
-        BrokerScaling scaling,
-        KafkaCluster cluster,
-        KafkaPlacementView? view,
-        ObservedState observed
-    ) => Of(scaling.Request, scaling.NextRequest, cluster, view, observed) with { Scaling = scaling };
-
     /// <summary>
     /// Plans the moves from the placement that Kafka reports. If only the topics were observed, the placement is
     /// approximated from them.
     /// </summary>
-    /// <param name="nextRequest">The part of the request to plan now; null if nothing is due.</param>
     /// <param name="view">The placement; null if it was not queried.</param>
     /// <param name="policy">The policy of an automatic rebalance; null for other moves.</param>
+    /// <param name="scaling">The scaling whose request this is. Only its next part is planned.</param>
     public static ClusterEffect.MovePartitions Of(
         BalanceRequest request,
-        BalanceRequest? nextRequest,
         KafkaCluster cluster,
         KafkaPlacementView? view,
         ObservedState observed,
-        AutoRebalancePolicy? policy = null
+        AutoRebalancePolicy? policy = null,
+        BrokerScaling? scaling = null
     )
     {
         var topics = view is null
@@ -63,6 +55,7 @@ internal static class PartitionMovePlanning
         ];
         var effect = new ClusterEffect.MovePartitions(request, null)
         {
+            Scaling = scaling,
             UnavailableBrokers = unavailable,
             IsDraining = view?.Reassignments.Any(move => move.Removing.Any(request.Drain.Contains)) == true,
             IsDrained =
@@ -87,6 +80,7 @@ internal static class PartitionMovePlanning
         };
         var tolerance = policy is null ? BalanceTolerance.Default : AutoRebalance.TargetOf(policy, placement);
         var isMovingVolumes = policy is not null && view is { Reassignments.IsEmpty: true, IsMoving: true };
+        var nextRequest = scaling is null ? request : scaling.NextRequest;
         var plan =
             nextRequest is null || isMovingVolumes
                 ? new MovePlan([], [])
@@ -112,14 +106,6 @@ internal static class PartitionMovePlanning
     }
 
     /// <summary>
-    /// Returns whether only removed brokers have the replicas of a partition. This happens if the partition was
-    /// assigned to them between the last check and their removal.
-    /// </summary>
-    public static bool HasStrandedPartitions(BrokerScaling scaling, KafkaPlacementView view) =>
-        scaling.Leaving.Except(scaling.Existing) is { IsEmpty: false } removed
-        && view.Partitions.Any(partition => !partition.Replicas.IsEmpty && partition.Replicas.All(removed.Contains));
-
-    /// <summary>
     /// Removes the moves of the topics that the same plan deletes, which includes a disabled canary. The replicas that
     /// it adds or removes make the moves an estimate, because the changes of a plan have no order.
     /// </summary>
@@ -130,13 +116,7 @@ internal static class PartitionMovePlanning
             || !change.Effects.Any(effect => effect is ClusterEffect.MovePartitions)
         )
             return change;
-        var dependents = plan
-            .Changes.Where(other => other.Blocked is null)
-            .Where(other =>
-                ResourceKinds.ParentOf(KubeObject.Of(ResourceKinds.ObjectOf(other.Key).Type, other.Manifest))
-                == cluster.Key
-            )
-            .ToList();
+        var dependents = plan.Changes.Where(other => other.Blocked is null && other.Parent == cluster.Key).ToList();
         var deleted = dependents
             .Where(other => other.Operation == ChangeOperation.Delete)
             .SelectMany(other => other.Effects.OfType<ITopicDeletionEffect>())

@@ -45,7 +45,7 @@ internal sealed record ScalePlan(
         )
             return new ScalePlan(cluster, [], null, IsNew: false);
         var view = PlacementOf(cluster, difference.Live!.Uid, observed);
-        var moves = PartitionMovePlanning.Of(scaling, cluster, view, observed);
+        var moves = PartitionMovePlanning.Of(scaling.Request, cluster, view, observed, scaling: scaling);
         return new ScalePlan(
             ClusterLayout.WithBrokers(cluster, RequiredBrokers(scaling, view)),
             [moves, .. PlanBrokerRemoval(scaling, cluster, difference.Live!, observed)],
@@ -74,10 +74,16 @@ internal sealed record ScalePlan(
 
     /// <summary>
     /// Returns the brokers that must exist now. A removed broker is restored if it turns out to have the only
-    /// replica of a partition.
+    /// replica of a partition. This happens if the partition was assigned to it between the last check and its removal.
     /// </summary>
-    private static ImmutableSortedSet<int> RequiredBrokers(BrokerScaling scaling, KafkaPlacementView? view) =>
-        view is not null && PartitionMovePlanning.HasStrandedPartitions(scaling, view) ? scaling.All : scaling.Existing;
+    private static ImmutableSortedSet<int> RequiredBrokers(BrokerScaling scaling, KafkaPlacementView? view)
+    {
+        var removed = scaling.Leaving.Except(scaling.Existing);
+        var stranded = view?.Partitions.Any(placed =>
+            !placed.Replicas.IsEmpty && placed.Replicas.All(removed.Contains)
+        );
+        return stranded == true ? scaling.All : scaling.Existing;
+    }
 
     /// <summary>
     /// Returns the replica placement of the cluster. Returns null if it is unknown, or if the address led to a
