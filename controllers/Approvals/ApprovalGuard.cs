@@ -33,22 +33,11 @@ internal sealed class ApprovalGuard(UncachedObserver observer, ApprovalReporter 
             return needed.ToCreationBlock(status.Now, run.Desired.Manifest.Annotation(MetadataKeys.Approve));
 
         var block = await reporter.DescribeAsync(live, needed, cancellationToken);
-        await ReportAsync(run, live, needed, block, cancellationToken);
-        return block;
-    }
-
-    private async Task ReportAsync(
-        ChangeRun run,
-        KubeObject live,
-        NeededApproval needed,
-        BlockReason block,
-        CancellationToken cancellationToken
-    )
-    {
         var cause = run.Request.Cause;
         var condition = Conditions.Blocked(Removals.BlockOf(live), block, live.Generation, status.Now);
         var waiting = needed with { Commit = cause.IsCausedByCommit ? cause.Commit.Sha : null };
         var written = await status.WriteBlockAsync(live, new BlockStatus(condition, null, waiting), cancellationToken);
         await reporter.UpdateRecordAsync(written, cancellationToken);
+        return block;
     }
 }

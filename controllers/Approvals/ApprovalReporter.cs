@@ -7,7 +7,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Approvals;
 
 /// <summary>Describes the wait for an approval, and keeps its record. Thread-safe.</summary>
-internal sealed class ApprovalReporter(IEnumerable<ILossReader> losses, OperationRecorder records, TimeProvider time)
+internal sealed class ApprovalReporter(ILossReader losses, OperationRecorder records, TimeProvider time)
 {
     /// <summary>Returns the block that says what would be lost, and how to approve that.</summary>
     public async Task<BlockReason> DescribeAsync(
@@ -16,9 +16,7 @@ internal sealed class ApprovalReporter(IEnumerable<ILossReader> losses, Operatio
         CancellationToken cancellationToken
     )
     {
-        string? loss = null;
-        foreach (var reader in losses)
-            loss ??= await reader.DescribeAsync(live, cancellationToken);
+        var loss = await losses.DescribeAsync(live, cancellationToken);
         var key = ResourceKinds.ResourceOf(live.Key);
         return needed.ToBlock(key, time.GetUtcNow(), live.Annotation(MetadataKeys.Approve), loss);
     }
