@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Net;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
@@ -100,15 +99,10 @@ internal sealed class ClusterRequester<TParameters>(IKubernetesApi api, ClusterR
             );
             _followed = new PendingRequest(target, value, Record: null);
 
-            // Another user can make a request while this one reads the prompt.
-            var metadata = new JsonObject
-            {
-                ["resourceVersion"] = live.ResourceVersion,
-                ["annotations"] = new JsonObject { [type.Annotation] = value },
-            };
             try
             {
-                var patch = live.ToApplyPatch("metadata", metadata);
+                // Another user can make a request while this one reads the prompt.
+                var patch = Preconditions.Require(live.ToAnnotationPatch(type.Annotation, value), live);
                 return await api.ApplyAsync(patch, ApplyOptions.CliPatch, cancellationToken);
             }
             catch (KubernetesApiException failure) when (failure.IsConflict)

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -27,14 +26,9 @@ internal sealed class DeletionMarker(IKubernetesApi kubernetes, ILogger<Deletion
             return null;
 
         var mark = isRelease ? ConfirmedDeletions.ReleaseMark : ConfirmedDeletions.Mark;
-        var metadata = new JsonObject
-        {
-            ["resourceVersion"] = run.Live.ResourceVersion,
-            ["annotations"] = new JsonObject { [MetadataKeys.DesiredHash] = mark },
-        };
         try
         {
-            var patch = run.Live.ToApplyPatch("metadata", metadata);
+            var patch = Preconditions.Require(run.Live.ToAnnotationPatch(MetadataKeys.DesiredHash, mark), run.Live);
             run.Resource.Confirm(await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken));
             run.IsMarked = true;
         }
