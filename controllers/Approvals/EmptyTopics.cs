@@ -15,10 +15,7 @@ internal static class EmptyTopics
         CancellationToken cancellationToken
     )
     {
-        ImmutableArray<PartitionId> partitions =
-        [
-            .. from topic in topics from partition in topic.Partitions select new PartitionId(topic.Name, partition.Id),
-        ];
+        ImmutableArray<PartitionId> partitions = [.. topics.SelectMany(topic => topic.ListPartitionIds())];
         if (partitions.IsEmpty)
             return true;
         var ranges = await kafka.ListOffsetsAsync(partitions, cancellationToken);

@@ -49,7 +49,7 @@ internal sealed class StoredRecords(IKafkaAdminProvider kafka, TopicClientReader
             return usage;
 
         var placement = await TryReadPlacementAsync(cluster, cancellationToken);
-        var records = await DescribeRecordsAsync(cluster, PartitionsOf(view), placement, cancellationToken);
+        var records = await DescribeRecordsAsync(cluster, view.ListPartitionIds(), placement, cancellationToken);
         return $"topic {name} has {records}; {usage}";
     }
 
@@ -98,7 +98,4 @@ internal sealed class StoredRecords(IKafkaAdminProvider kafka, TopicClientReader
             return null;
         }
     }
-
-    private static ImmutableArray<PartitionId> PartitionsOf(TopicView topic) =>
-        [.. topic.Partitions.Select(partition => new PartitionId(topic.Name, partition.Id))];
 }

@@ -63,7 +63,7 @@ internal sealed class TopicClientReader(IKafkaAdminProvider kafka, WatchCaches c
             if (!(await admin.DescribeTopicsAsync([topic], cancellationToken)).TryGetValue(topic, out var view))
                 return $"topic {topic} does not exist";
             var recent = await admin.FindOffsetsAsync(
-                [.. view.Partitions.Select(partition => new PartitionId(topic, partition.Id))],
+                view.ListPartitionIds(),
                 time.GetUtcNow() - TopicClients.RecentWrites,
                 cancellationToken
             );

@@ -19,6 +19,9 @@ public sealed record TopicView(
     /// <summary>Returns the ID as Kafka's tools print it, or null if Kafka has no IDs.</summary>
     public string? FormatId() => Id == Guid.Empty ? null : Base64Url.EncodeToString(Id.ToByteArray(bigEndian: true));
 
+    public ImmutableArray<PartitionId> ListPartitionIds() =>
+        [.. Partitions.Select(partition => new PartitionId(Name, partition.Id))];
+
     /// <summary>
     /// The number of replicas of the first partition. Other partitions can differ during a reassignment.
     /// </summary>
