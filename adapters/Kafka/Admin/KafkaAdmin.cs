@@ -4,7 +4,6 @@ using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Network;
-using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -16,7 +15,7 @@ namespace GitOpsKafka.Adapters.Kafka.Admin;
 /// concurrent calls for topics and users into shared requests (decisions 0028 and 0035).
 /// The broker may still apply a call that was canceled or timed out, so observe the state again afterward. Thread-safe.
 /// </summary>
-/// <remarks>An area that combines calls in batchers is a class. Each other area is a part of this class.</remarks>
+/// <remarks>Each area is a part of this class, except that users have classes of their own.</remarks>
 public sealed partial class KafkaAdmin : IKafkaAdmin, IDisposable
 {
     private readonly ClientSecurity _security;
@@ -33,8 +32,6 @@ public sealed partial class KafkaAdmin : IKafkaAdmin, IDisposable
     private readonly BrokerCalls _unpooledCalls;
     private readonly ControllerCalls _controller;
     private readonly KafkaMetadata _metadata;
-    private readonly KafkaTopics _topics;
-    private readonly KafkaTopicWrites _topicWrites;
     private readonly KafkaUserReader _userReader;
     private readonly KafkaUsers _users;
 
@@ -72,10 +69,19 @@ public sealed partial class KafkaAdmin : IKafkaAdmin, IDisposable
         _healthCalls = new BrokerCalls(_security, timeout < MaxHealthTimeout ? timeout : MaxHealthTimeout, forwarder);
         _controller = new ControllerCalls(_calls, DescribeClusterAsync);
         _metadata = new KafkaMetadata(endpoint.Bootstrap, _shortCalls);
-        _topics = new KafkaTopics(_metadata);
-        _topicWrites = new KafkaTopicWrites(_controller, _metadata, timeout);
         _userReader = new KafkaUserReader(_metadata);
         _users = new KafkaUsers(_metadata, _controller);
+
+        _listAllTopics = KafkaBatcher.Share(ListAllTopicsAsync);
+        _topicReads = new(_ => null, names => Math.Max(names.Count, 1), MaxTopicsPerBatch, DescribeNamedTopicsAsync);
+        _topicConfigChanges = KafkaBatcher.ForWrites<TopicConfigChange>(SendTopicConfigsAsync);
+        _propagation = new TopicPropagation(_metadata, timeout / 2);
+        _creations = KafkaBatcher.ForWrites<Creation>(SendCreationsAsync);
+        _validations = KafkaBatcher.ForWrites<Creation>(writes =>
+            SendTopicWritesAsync(writes, RequestFor(writes, validateOnly: true))
+        );
+        _expansions = KafkaBatcher.ForWrites<Expansion>(SendExpansionsAsync);
+        _deletions = KafkaBatcher.ForWrites<Deletion>(SendDeletionsAsync);
 
         async Task<BrokerSession> OpenAsync(BrokerView broker, CancellationToken cancellationToken)
         {
@@ -90,63 +96,8 @@ public sealed partial class KafkaAdmin : IKafkaAdmin, IDisposable
             TokenSubject = _security.TokenSubject,
         };
 
-    public Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
-        IReadOnlyCollection<string>? names,
-        CancellationToken cancellationToken
-    ) => _topics.DescribeAsync(names, cancellationToken);
-
-    public Task<TopicListing> ListTopicsAsync(CancellationToken cancellationToken) =>
-        _topics.ListAsync(cancellationToken);
-
-    public Task<IReadOnlyList<PartitionId>> ListPartitionsAsync(
-        NameSelection topics,
-        CancellationToken cancellationToken
-    ) => _topics.ListPartitionsAsync(topics, cancellationToken);
-
     public Task<UserListing> ListUsersAsync(string? name, CancellationToken cancellationToken) =>
         _userReader.ListAsync(name, cancellationToken);
-
-    public Task CreateTopicAsync(
-        string name,
-        int partitions,
-        int replicationFactor,
-        IReadOnlyDictionary<string, string> config,
-        CancellationToken cancellationToken
-    ) =>
-        _topicWrites.CreateAsync(
-            new NewTopic(name, partitions, checked((short)replicationFactor), config),
-            cancellationToken
-        );
-
-    public Task ValidateTopicCreationAsync(
-        string name,
-        int partitions,
-        int replicationFactor,
-        IReadOnlyDictionary<string, string> config,
-        CancellationToken cancellationToken
-    ) =>
-        _topicWrites.ValidateAsync(
-            new NewTopic(name, partitions, checked((short)replicationFactor), config),
-            cancellationToken
-        );
-
-    public Task ValidateTopicConfigAsync(
-        string name,
-        IReadOnlyDictionary<string, string?> changes,
-        CancellationToken cancellationToken
-    ) => _topics.ValidateConfigAsync(name, changes, cancellationToken);
-
-    public Task AlterTopicConfigAsync(
-        string name,
-        IReadOnlyDictionary<string, string?> changes,
-        CancellationToken cancellationToken
-    ) => _topics.AlterConfigAsync(name, changes, cancellationToken);
-
-    public Task IncreasePartitionsAsync(string name, int count, CancellationToken cancellationToken) =>
-        _topicWrites.IncreasePartitionsAsync(name, count, cancellationToken);
-
-    public Task<bool> DeleteTopicAsync(string name, CancellationToken cancellationToken) =>
-        _topicWrites.DeleteAsync(name, cancellationToken);
 
     public Task<QuorumView> DescribeQuorumAsync(CancellationToken cancellationToken) =>
         _controller.RequestAsync(QuorumMessage.Request, cancellationToken);

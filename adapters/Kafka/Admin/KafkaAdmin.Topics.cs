@@ -6,15 +6,12 @@ using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka.Admin;
 
-/// <summary>
-/// Describes topics and alters their configuration, and combines concurrent calls into one request. A topic is omitted
-/// from a description only if a broker reported that it does not exist. Thread-safe.
-/// </summary>
-internal sealed class KafkaTopics
+// Describes topics and alters their configuration, and combines concurrent calls into one request. A topic is omitted
+// from a description only if a broker reported that it does not exist.
+public sealed partial class KafkaAdmin
 {
     /// <summary>
     /// A topic has about 40 settings of 100 bytes each, so this limit keeps a response at about 1 MiB.
@@ -24,23 +21,14 @@ internal sealed class KafkaTopics
     /// <summary>Limits the time for which one batch delays the next.</summary>
     private const int MaxTopicsPerBatch = 1_000;
 
-    private readonly KafkaMetadata _metadata;
-    private readonly Func<CancellationToken, Task<TopicListing>> _listAll;
-    private readonly KafkaBatcher<IReadOnlyCollection<string>, ImmutableSortedDictionary<string, TopicView>> _reads;
-    private readonly KafkaBatcher<TopicConfigChange, bool> _configChanges;
+    private readonly Func<CancellationToken, Task<TopicListing>> _listAllTopics;
+    private readonly KafkaBatcher<
+        IReadOnlyCollection<string>,
+        ImmutableSortedDictionary<string, TopicView>
+    > _topicReads;
+    private readonly KafkaBatcher<TopicConfigChange, bool> _topicConfigChanges;
 
-    public KafkaTopics(KafkaMetadata metadata)
-    {
-        _metadata = metadata;
-        _listAll = KafkaBatcher.Share(ListAllAsync);
-        _reads = new(_ => null, names => Math.Max(names.Count, 1), MaxTopicsPerBatch, DescribeNamedAsync);
-        _configChanges = KafkaBatcher.ForWrites<TopicConfigChange>(changes =>
-            metadata.RequestAsync(AlterConfigsMessage.ForTopics(changes), CancellationToken.None)
-        );
-    }
-
-    /// <summary>Fails as <see cref="AlterConfigAsync"/> would, but changes nothing.</summary>
-    public async Task ValidateConfigAsync(
+    public async Task ValidateTopicConfigAsync(
         string name,
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
@@ -53,25 +41,23 @@ internal sealed class KafkaTopics
     /// <summary>Reads the partitions and the configuration overrides of topics.</summary>
     /// <param name="names">Null for all topics except internal ones.</param>
     /// <exception cref="ServerApiException">No broker responded, or it is unknown whether a topic exists.</exception>
-    public Task<ImmutableSortedDictionary<string, TopicView>> DescribeAsync(
+    public Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
         IReadOnlyCollection<string>? names,
         CancellationToken cancellationToken
-    ) => names is null ? DescribeAllAsync(cancellationToken) : _reads.RequestAsync(names, cancellationToken);
+    ) => names is null ? DescribeAllTopicsAsync(cancellationToken) : _topicReads.RequestAsync(names, cancellationToken);
 
-    /// <inheritdoc cref="IKafkaAdmin.ListTopicsAsync"/>
-    public Task<TopicListing> ListAsync(CancellationToken cancellationToken) => _listAll(cancellationToken);
+    public Task<TopicListing> ListTopicsAsync(CancellationToken cancellationToken) => _listAllTopics(cancellationToken);
 
-    /// <inheritdoc cref="IKafkaAdmin.ListPartitionsAsync"/>
     public async Task<IReadOnlyList<PartitionId>> ListPartitionsAsync(
-        NameSelection selection,
+        NameSelection topics,
         CancellationToken cancellationToken
     )
     {
         var partitions = new List<PartitionId>();
-        var topics = (await _metadata.ReadAsync(null, cancellationToken))
-            .Topics.Where(topic => !topic.IsInternal && topic.Name != CanaryTopic.Name && selection.Matches(topic.Name))
+        var selected = (await _metadata.ReadAsync(null, cancellationToken))
+            .Topics.Where(topic => !topic.IsInternal && topic.Name != CanaryTopic.Name && topics.Matches(topic.Name))
             .OrderBy(topic => topic.Name, StringComparer.Ordinal);
-        foreach (var topic in topics)
+        foreach (var topic in selected)
         {
             var error = new Error(topic.Error);
             if (!error.IsError)
@@ -83,51 +69,53 @@ internal sealed class KafkaTopics
         return partitions;
     }
 
-    /// <inheritdoc cref="IKafkaAdmin.AlterTopicConfigAsync"/>
-    public Task AlterConfigAsync(
+    public Task AlterTopicConfigAsync(
         string name,
         IReadOnlyDictionary<string, string?> changes,
         CancellationToken cancellationToken
-    ) => _configChanges.RequestAsync(new TopicConfigChange(name, changes), cancellationToken);
+    ) => _topicConfigChanges.RequestAsync(new TopicConfigChange(name, changes), cancellationToken);
 
-    private async Task<ImmutableSortedDictionary<string, TopicView>> DescribeAllAsync(
+    private Task<IReadOnlyList<CallResult<bool>>> SendTopicConfigsAsync(IReadOnlyList<TopicConfigChange> changes) =>
+        _metadata.RequestAsync(AlterConfigsMessage.ForTopics(changes), CancellationToken.None);
+
+    private async Task<ImmutableSortedDictionary<string, TopicView>> DescribeAllTopicsAsync(
         CancellationToken cancellationToken
     )
     {
-        var listing = await _listAll(cancellationToken);
+        var listing = await _listAllTopics(cancellationToken);
         return listing.Unreadable.IsEmpty ? listing.Topics : throw listing.Unreadable.Values.First();
     }
 
-    private async Task<TopicListing> ListAllAsync()
+    private async Task<TopicListing> ListAllTopicsAsync()
     {
-        var topics = await ReadAsync(names: null);
+        var topics = await ReadTopicsAsync(names: null);
         var unreadable = topics
             .Where(topic => topic.Value.Failure is { IsRejection: true })
             .ToImmutableDictionary(topic => topic.Key, topic => topic.Value.Failure!, StringComparer.Ordinal);
-        var readable = Select(topics, topics.Keys.Where(name => !unreadable.ContainsKey(name)));
+        var readable = SelectTopics(topics, topics.Keys.Where(name => !unreadable.ContainsKey(name)));
         return new TopicListing(readable.GetOrThrow()) { Unreadable = unreadable };
     }
 
-    private async Task<IReadOnlyList<CallResult<ImmutableSortedDictionary<string, TopicView>>>> DescribeNamedAsync(
-        IReadOnlyList<IReadOnlyCollection<string>> calls
-    )
+    private async Task<
+        IReadOnlyList<CallResult<ImmutableSortedDictionary<string, TopicView>>>
+    > DescribeNamedTopicsAsync(IReadOnlyList<IReadOnlyCollection<string>> calls)
     {
-        var topics = await ReadAsync([.. calls.SelectMany(names => names).Distinct(StringComparer.Ordinal)]);
-        return [.. calls.Select(names => Select(topics, names))];
+        var topics = await ReadTopicsAsync([.. calls.SelectMany(names => names).Distinct(StringComparer.Ordinal)]);
+        return [.. calls.Select(names => SelectTopics(topics, names))];
     }
 
     /// <summary>
     /// Reads topics on behalf of several callers, so no caller can cancel it. Each request has a timeout.
     /// </summary>
     /// <returns>The view or the failure of each topic. A topic that does not exist has no entry.</returns>
-    private async Task<Dictionary<string, CallResult<TopicView>>> ReadAsync(IReadOnlyCollection<string>? names)
+    private async Task<Dictionary<string, CallResult<TopicView>>> ReadTopicsAsync(IReadOnlyCollection<string>? names)
     {
         var results = new Dictionary<string, CallResult<TopicView>>(StringComparer.Ordinal);
         var existing = new Dictionary<string, TopicMetadataResponse>(StringComparer.Ordinal);
         foreach (var topic in (await _metadata.ReadAsync(names, CancellationToken.None)).Topics)
         {
             if (topic.Error != ErrorCode.NoError)
-                AddFailure(results, "describe topic", topic.Name, new Error(topic.Error));
+                AddTopicFailure(results, "describe topic", topic.Name, new Error(topic.Error));
             else if (names is not null || (!topic.IsInternal && topic.Name != CanaryTopic.Name))
                 existing[topic.Name] = topic;
         }
@@ -138,7 +126,7 @@ internal sealed class KafkaTopics
             foreach (var config in await _metadata.RequestAsync(request, CancellationToken.None))
             {
                 if (config.Error.IsError)
-                    AddFailure(results, "describe the configuration of topic", config.Name, config.Error);
+                    AddTopicFailure(results, "describe the configuration of topic", config.Name, config.Error);
                 else if (existing.TryGetValue(config.Name, out var topic))
                     results[topic.Name] = new(
                         new TopicView(topic.Name, topic.Partitions, ToOverrides(config)) { Id = topic.Id }
@@ -149,7 +137,7 @@ internal sealed class KafkaTopics
         return results;
     }
 
-    private static void AddFailure(
+    private static void AddTopicFailure(
         Dictionary<string, CallResult<TopicView>> results,
         string operation,
         string name,
@@ -161,7 +149,7 @@ internal sealed class KafkaTopics
     }
 
     /// <summary>Returns the topics of one call, which fails only if one of its own topics failed.</summary>
-    private static CallResult<ImmutableSortedDictionary<string, TopicView>> Select(
+    private static CallResult<ImmutableSortedDictionary<string, TopicView>> SelectTopics(
         Dictionary<string, CallResult<TopicView>> topics,
         IEnumerable<string> names
     )

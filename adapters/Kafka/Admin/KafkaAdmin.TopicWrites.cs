@@ -6,57 +6,53 @@ using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka.Admin;
 
-/// <summary>
-/// Creates, expands and deletes topics at the controller, and combines concurrent calls into one request.
-/// Failures throw <see cref="ServerApiException"/>. Thread-safe.
-/// </summary>
-internal sealed class KafkaTopicWrites
+// Creates, expands and deletes topics at the controller, and combines concurrent calls into one request.
+public sealed partial class KafkaAdmin
 {
     /// <summary>The estimate for a topic that uses the cluster's default, which only the controller knows.</summary>
     private const int AssumedDefaultPartitions = 50;
 
-    private readonly ControllerCalls _controller;
     private readonly TopicPropagation _propagation;
-    private readonly TimeSpan _controllerTimeout;
     private readonly KafkaBatcher<Creation, bool> _creations;
     private readonly KafkaBatcher<Creation, bool> _validations;
     private readonly KafkaBatcher<Expansion, bool> _expansions;
     private readonly KafkaBatcher<Deletion, bool> _deletions;
     private long _throttledUntilMs;
 
-    /// <param name="timeout">The timeout of one request.</param>
-    public KafkaTopicWrites(ControllerCalls controller, KafkaMetadata metadata, TimeSpan timeout)
-    {
-        _controller = controller;
-        _propagation = new TopicPropagation(metadata, timeout / 2);
-        _controllerTimeout = timeout / 2;
-        _creations = KafkaBatcher.ForWrites<Creation>(SendCreationsAsync);
-        _validations = KafkaBatcher.ForWrites<Creation>(writes =>
-            SendAsync(writes, RequestFor(writes, validateOnly: true))
+    public Task CreateTopicAsync(
+        string name,
+        int partitions,
+        int replicationFactor,
+        IReadOnlyDictionary<string, string> config,
+        CancellationToken cancellationToken
+    ) =>
+        _creations.RequestAsync(
+            new Creation(new NewTopic(name, partitions, checked((short)replicationFactor), config)),
+            cancellationToken
         );
-        _expansions = KafkaBatcher.ForWrites<Expansion>(SendExpansionsAsync);
-        _deletions = KafkaBatcher.ForWrites<Deletion>(SendDeletionsAsync);
-    }
 
-    public Task CreateAsync(NewTopic topic, CancellationToken cancellationToken) =>
-        _creations.RequestAsync(new Creation(topic), cancellationToken);
+    public Task ValidateTopicCreationAsync(
+        string name,
+        int partitions,
+        int replicationFactor,
+        IReadOnlyDictionary<string, string> config,
+        CancellationToken cancellationToken
+    ) =>
+        _validations.RequestAsync(
+            new Creation(new NewTopic(name, partitions, checked((short)replicationFactor), config)),
+            cancellationToken
+        );
 
-    /// <summary>Fails as <see cref="CreateAsync"/> would, but creates nothing.</summary>
-    public Task ValidateAsync(NewTopic topic, CancellationToken cancellationToken) =>
-        _validations.RequestAsync(new Creation(topic), cancellationToken);
-
-    /// <param name="count">The new total number of partitions.</param>
     public Task IncreasePartitionsAsync(string name, int count, CancellationToken cancellationToken) =>
         _expansions.RequestAsync(new Expansion(name, count), cancellationToken);
 
-    /// <returns>False if the topic did not exist.</returns>
-    public Task<bool> DeleteAsync(string name, CancellationToken cancellationToken) =>
+    public Task<bool> DeleteTopicAsync(string name, CancellationToken cancellationToken) =>
         _deletions.RequestAsync(new Deletion(name), cancellationToken);
 
     /// <summary>The next request is sent only after a broker has caught up with this one.</summary>
     private async Task<IReadOnlyList<CallResult<bool>>> SendCreationsAsync(IReadOnlyList<Creation> writes)
     {
-        var results = await SendAsync(writes, RequestFor(writes, validateOnly: false));
+        var results = await SendTopicWritesAsync(writes, RequestFor(writes, validateOnly: false));
         var created = writes.Where((_, index) => results[index].Failure is null);
         await _propagation.WaitAsync([.. created.Select(write => write.Name)]);
         return results;
@@ -73,7 +69,10 @@ internal sealed class KafkaTopicWrites
     private Task<IReadOnlyList<CallResult<bool>>> SendExpansionsAsync(IReadOnlyList<Expansion> writes)
     {
         var topics = writes.Select(write => (write.Name, write.Count)).ToList();
-        return SendAsync(writes, CreatePartitionsMessage.Create(topics, _controllerTimeout, validateOnly: false));
+        return SendTopicWritesAsync(
+            writes,
+            CreatePartitionsMessage.Create(topics, _controllerTimeout, validateOnly: false)
+        );
     }
 
     private Task<IReadOnlyList<CallResult<bool>>> SendDeletionsAsync(IReadOnlyList<Deletion> writes)
@@ -81,11 +80,11 @@ internal sealed class KafkaTopicWrites
         var request = DeleteTopicsMessage
             .ByName(writes.Select(write => write.Name), _controllerTimeout)
             .Map(results => results.ConvertAll(result => (result.Topic, result.Error)));
-        return SendAsync(writes, request, notFound: ErrorCode.UnknownTopicOrPart);
+        return SendTopicWritesAsync(writes, request, notFound: ErrorCode.UnknownTopicOrPart);
     }
 
     /// <summary>Matches the results by name, because Kafka returns them in any order.</summary>
-    private async Task<IReadOnlyList<CallResult<bool>>> SendAsync(
+    private async Task<IReadOnlyList<CallResult<bool>>> SendTopicWritesAsync(
         IReadOnlyList<IBatchedWrite> writes,
         BrokerRequest<List<(string Topic, Error Error)>> request,
         ErrorCode? notFound = null
