@@ -19,49 +19,29 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
 
     public virtual bool DerivesStatusFromPods => false;
 
+    protected ResourceApplier Resources => resources;
+
     protected CachedReader Cache => cache;
 
     public virtual ChangeRun CreateRun(RunContext context, DesiredResource desired) => new(context, desired);
 
     public abstract ResourceKey? ParentOf(DesiredResource desired);
 
-    public async Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken)
+    public virtual async Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken)
     {
-        // A change that waits for an unreachable server sends no request to the API server while the cache shows that
-        // its resource is unchanged. The cache decides nothing: the resource is read again before any write.
-        if (run.IsAwaitingServers && run.Resource.Live is { } live && cache.Contains(live))
-            await run.Dependency.ProbeAsync(() => ObserveAsync(run, cancellationToken));
-
-        run.IsAwaitingServers = false;
+        await ProbeAwaitedServersAsync(run, cancellationToken);
         if (await CheckAsync(run, cancellationToken) is { } denied)
             return denied;
-        var earlier = await TryObserveFirstAsync(run, cancellationToken);
+
+        var earlier = MayBeBlockedByServer(run.Desired) ? await TryObserveFirstAsync(run, cancellationToken) : null;
         if (earlier is not null && await resources.CheckAsync(run, earlier, cancellationToken) is { } blocked)
         {
-            // This change has superseded an unfinished one, whose step would otherwise stay in the status.
-            if (
-                blocked is StepResult.Failed { IsRetried: false } failure
-                && run.Resource.Live?.FindTrueCondition("Reconciling") is not null
-            )
-                await SettleAsync(run, earlier, new Health.Stalled(failure.Reason, failure.Message), cancellationToken);
+            if (FindUnfinished(run, blocked) is { } unfinished)
+                await ReportAsync(run, unfinished, cancellationToken);
             return blocked;
         }
 
-        if (await resources.ApplyAsync(run, cancellationToken) is { } obsolete)
-            return obsolete;
-        resources.AcceptIfApplied(run);
-        run.IsAwaitingServers = true;
-        return await run.Dependency.CallAsync(async () =>
-        {
-            var observed = earlier is null
-                ? await ObserveAsync(run, cancellationToken)
-                : await ObserveAgainAsync(run, earlier, cancellationToken);
-            run.IsAwaitingServers = false;
-            if (run.FindsOnlyDrift(observed))
-                return run.Complete(observed);
-            return await CheckObservedAsync(run, observed, cancellationToken)
-                ?? await ReconcileAsync(run, observed, cancellationToken);
-        });
+        return await ApplyAndReconcileAsync(run, () => ObserveAsync(run, cancellationToken), cancellationToken);
     }
 
     public abstract Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken);
@@ -79,32 +59,8 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
     protected virtual Task<StepResult?> CheckAsync(ChangeRun run, CancellationToken cancellationToken) =>
         Task.FromResult<StepResult?>(null);
 
-    /// <summary>Checks a change against what the servers of its parent report.</summary>
-    /// <inheritdoc cref="CheckAsync" path="/returns"/>
-    protected virtual Task<StepResult?> CheckObservedAsync(
-        ChangeRun run,
-        ObservedState observed,
-        CancellationToken cancellationToken
-    ) => Task.FromResult<StepResult?>(null);
-
     /// <summary>Returns the resource together with what the servers of its parent report. It writes nothing.</summary>
     protected abstract Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken);
-
-    /// <summary>Repeats an observation that has directly preceded the write of the resource.</summary>
-    protected virtual Task<ObservedState> ObserveAgainAsync(
-        ChangeRun run,
-        ObservedState earlier,
-        CancellationToken cancellationToken
-    ) => ObserveAsync(run, cancellationToken);
-
-    /// <summary>Reports the end of an unfinished change that a blocked one has superseded.</summary>
-    /// <param name="unfinished">The health unless the server is known to have the last accepted manifest.</param>
-    protected virtual Task SettleAsync(
-        ChangeRun run,
-        ObservedState observed,
-        Health unfinished,
-        CancellationToken cancellationToken
-    ) => ReportAsync(run, unfinished, cancellationToken);
 
     /// <summary>Returns whether the state of the servers can block a change. By default, only external ones can.</summary>
     protected virtual bool MayBeBlockedByServer(DesiredResource desired) =>
@@ -117,13 +73,53 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
         CancellationToken cancellationToken
     );
 
+    /// <summary>
+    /// A change that waits for an unreachable server sends no request to the API server while the cache shows that its
+    /// resource is unchanged. The cache decides nothing: the resource is read again before any write.
+    /// </summary>
+    /// <exception cref="ServerApiException">The server is still unreachable.</exception>
+    protected async Task ProbeAwaitedServersAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        if (run.IsAwaitingServers && run.Resource.Live is { } live && cache.Contains(live))
+            await run.Dependency.ProbeAsync(() => ObserveAsync(run, cancellationToken));
+        run.IsAwaitingServers = false;
+    }
+
+    /// <summary>Applies the resource, observes the servers and then calls <see cref="ReconcileAsync"/>.</summary>
+    protected async Task<StepResult> ApplyAndReconcileAsync(
+        ChangeRun run,
+        Func<Task<ObservedState>> observe,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await resources.ApplyAsync(run, cancellationToken) is { } obsolete)
+            return obsolete;
+        resources.AcceptIfApplied(run);
+        run.IsAwaitingServers = true;
+        return await run.Dependency.CallAsync(async () =>
+        {
+            var observed = await observe();
+            run.IsAwaitingServers = false;
+            return run.FindsOnlyDrift(observed)
+                ? run.Complete(observed)
+                : await ReconcileAsync(run, observed, cancellationToken);
+        });
+    }
+
+    /// <summary>A blocked change may have superseded an unfinished one, whose step would stay in the status.</summary>
+    /// <returns>The health that replaces that step; null if there is none.</returns>
+    protected static Health? FindUnfinished(ChangeRun run, StepResult blocked) =>
+        blocked is StepResult.Failed { IsRetried: false } failure
+        && run.Resource.Live?.FindTrueCondition("Reconciling") is not null
+            ? new Health.Stalled(failure.Reason, failure.Message)
+            : null;
+
     /// <summary>Observes the servers before a manifest is applied, because the reconciler may not have done so.</summary>
     /// <returns>Null if they cannot block the manifest, or if they are unavailable.</returns>
-    private async Task<ObservedState?> TryObserveFirstAsync(ChangeRun run, CancellationToken cancellationToken)
+    protected async Task<ObservedState?> TryObserveFirstAsync(ChangeRun run, CancellationToken cancellationToken)
     {
         if (
             run.Desired.IsUnmanaged
-            || !MayBeBlockedByServer(run.Desired)
             || !ResourceApplier.MustApply(run)
             || !cache.TryGet(ResourceKinds.ObjectOf(ParentOf(run.Desired)!), out var parent)
             || parent is null

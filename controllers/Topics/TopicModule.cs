@@ -12,7 +12,9 @@ internal static class TopicModule
     public static IServiceCollection AddTopicModule(this IServiceCollection services) =>
         services
             .AddKindController<TopicController>()
+            .AddSingleton<TopicReader>()
             .AddSingleton<TopicWriter>()
+            .AddSingleton<TopicDeleter>()
             .AddSingleton<TopicClientReader>()
             .AddSingleton<IClientReader>(provider => provider.GetRequiredService<TopicClientReader>())
             .AddSingleton<ILossReader, StoredRecords>()

@@ -84,31 +84,6 @@ internal sealed class TopicReplicator(
     }
 
     /// <summary>
-    /// Returns the factor of a topic that matches its manifest, or null if the view decides. If the manifest omits the
-    /// factor and the view contradicts the status, either an administrator has moved replicas or the broker lags. The
-    /// disks of the brokers show which.
-    /// </summary>
-    public async Task<int?> ConfirmFactorAsync(
-        ChangeRun run,
-        ObservedState observed,
-        TopicView view,
-        CancellationToken cancellationToken
-    )
-    {
-        var topic = (KafkaTopic)run.Desired.Value;
-        if (topic.Spec.ReplicationFactor is { } desired)
-            return desired;
-        if (
-            observed.Find(run.Desired.Manifest.Key) is not { } live
-            || ResourceJson.TryRead<KafkaTopic>(live.Json)?.Status?.ReplicationFactor is not { } recorded
-            || view.Partitions.All(partition => partition.Replicas.Length == recorded)
-        )
-            return null;
-        var placement = await admins.For(topic.ClusterKey).DescribePlacementAsync(cancellationToken);
-        return TopicReplicas.AreStoredOn(recorded, view, placement) ? recorded : null;
-    }
-
-    /// <summary>
     /// Finds reassignments without a throttle. Their extra replicas are no mismatch if the manifest omits the factor.
     /// </summary>
     private async Task<bool> HasManualMovesAsync(KafkaTopic topic, TopicView view, CancellationToken cancellationToken)

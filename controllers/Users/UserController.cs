@@ -86,18 +86,15 @@ internal sealed class UserController(
         return null;
     }
 
-    protected override Task<StepResult?> CheckObservedAsync(
-        ChangeRun run,
-        ObservedState observed,
-        CancellationToken cancellationToken
-    ) => guard.CheckAgainstServerAsync(run, observed, cancellationToken);
-
     protected override async Task<StepResult> ReconcileAsync(
         ChangeRun run,
         ObservedState observed,
         CancellationToken cancellationToken
     )
     {
+        if (await guard.CheckAgainstServerAsync(run, observed, cancellationToken) is { } violation)
+            return violation;
+
         var user = (KafkaUser)run.Desired.Value;
         var policy = ServerPolicy.Of(user.ClusterKey, observed);
         if (run.Plan(observed) is not { } change)

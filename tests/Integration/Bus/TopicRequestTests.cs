@@ -5,7 +5,6 @@ using GitOpsKafka.Controllers.Topics;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Bus;
@@ -76,15 +75,6 @@ public sealed class TopicRequestTests(ProxiedBroker kafka)
 
     private static KafkaAdmin CreateAdmin(string address) => new(address, TimeSpan.FromMinutes(1));
 
-    private static Task<bool> WriteAsync(KafkaAdmin admin, Effect effect) =>
-        new TopicWriter(new SingleClusterAdmins(admin)).WriteAsync(
-            ResourceKey.Of("KafkaCluster", "streaming", "orders"),
-            effect,
-            CancellationToken.None
-        );
-
-    private sealed class SingleClusterAdmins(IKafkaAdmin admin) : IKafkaAdminProvider
-    {
-        public IKafkaAdmin For(ResourceKey cluster) => admin;
-    }
+    private static Task WriteAsync(KafkaAdmin admin, Effect effect) =>
+        TopicWriter.SendAsync(admin, effect, CancellationToken.None);
 }
