@@ -30,7 +30,7 @@ internal sealed class ConnectorController(
     ConnectorRestarter restarts,
     ApprovalGuard approvals,
     DeletionGate gate
-) : ServerObjectController<KafkaConnector>(resources, cache, status)
+) : ServerObjectController(KafkaConnector.KindName, resources, cache, status)
 {
     public override ChangeRun CreateRun(RunContext context, DesiredResource desired) =>
         new ConnectorRun(context, desired);

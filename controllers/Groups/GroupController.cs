@@ -22,7 +22,7 @@ internal sealed class GroupController(
     OffsetResetter resetter,
     PolicyReader policies,
     StatusWriter status
-) : ServerObjectController<KafkaGroup>(resources, cache, status)
+) : ServerObjectController(KafkaGroup.KindName, resources, cache, status)
 {
     private static readonly StepResult WaitForReport = new StepResult.Requeue(
         "Progressing",

@@ -3,7 +3,6 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Runner;
 
@@ -13,8 +12,8 @@ namespace GitOpsKafka.Controllers.Runner;
 /// </summary>
 internal sealed class RejectionRetryLoop(StatusWriter status, IEnumerable<IKindController> controllers) : ControlLoop
 {
-    private readonly Dictionary<string, IRetriedController> _controllers = controllers
-        .OfType<IRetriedController>()
+    private readonly Dictionary<string, ServerObjectController> _controllers = controllers
+        .OfType<ServerObjectController>()
         .ToDictionary(controller => controller.Kind);
 
     public override LoopSettings Settings =>
@@ -41,11 +40,4 @@ internal sealed class RejectionRetryLoop(StatusWriter status, IEnumerable<IKindC
             );
         return LoopResult.Done;
     }
-}
-
-/// <summary>The controller of a kind whose server can back off rejections.</summary>
-internal interface IRetriedController : IKindController
-{
-    /// <summary>Returns the status of a live resource with another health.</summary>
-    object StatusOf(KubeObject live, Health health, DateTimeOffset now);
 }

@@ -1,25 +1,27 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Runner;
 
 /// <summary>The base of the controllers that write each health directly to the status of their resource.</summary>
-internal abstract class ServerObjectController<T>(ResourceApplier resources, CachedReader cache, StatusWriter status)
-    : DependentController(resources, cache),
-        IRetriedController
-    where T : Resource
+internal abstract class ServerObjectController(
+    string kind,
+    ResourceApplier resources,
+    CachedReader cache,
+    StatusWriter status
+) : DependentController(resources, cache)
 {
-    public override string Kind => typeof(T).Name;
+    public override string Kind => kind;
 
     protected StatusWriter Status => status;
 
+    /// <summary>Returns the status of a live resource with another health.</summary>
     public abstract object StatusOf(KubeObject live, Health health, DateTimeOffset now);
 
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
         status.WriteAsync(run.Resource, live => StatusOf(live, health, status.Now), cancellationToken);
 
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
-        MissingParent.HealthOf<T>(live, observed) is { } health ? StatusOf(live, health, now) : null;
+        MissingParent.HealthOfReadable(live, observed) is { } health ? StatusOf(live, health, now) : null;
 }

@@ -25,7 +25,7 @@ internal sealed class SchemaController(
     SchemaIdTracker ids,
     PolicyReader policies,
     VerifiedWriter verified
-) : ServerObjectController<Schema>(resources, cache, status)
+) : ServerObjectController(Schema.KindName, resources, cache, status)
 {
     public override ResourceKey ParentOf(DesiredResource desired) => ((Schema)desired.Value).RegistryKey;
 

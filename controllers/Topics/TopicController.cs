@@ -22,7 +22,7 @@ internal sealed class TopicController(
     TopicLossGuard losses,
     TopicWriter writer,
     TopicDeleter deleter
-) : ServerObjectController<KafkaTopic>(resources, cache, status)
+) : ServerObjectController(KafkaTopic.KindName, resources, cache, status)
 {
     public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaTopic)desired.Value).ClusterKey;
 

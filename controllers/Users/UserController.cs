@@ -43,7 +43,7 @@ internal sealed class UserController(
     PolicyGuard guard,
     RotationRecords rotations,
     UserReader reader
-) : ServerObjectController<KafkaUser>(resources, cache, status)
+) : ServerObjectController(KafkaUser.KindName, resources, cache, status)
 {
     public override ChangeRun CreateRun(RunContext context, DesiredResource desired) => new UserRun(context, desired);
 

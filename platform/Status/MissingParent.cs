@@ -29,9 +29,8 @@ public static class MissingParent
     }
 
     /// <summary>Also returns null if the resource cannot be deserialized, because its previous status is then unknown.</summary>
-    public static Health? HealthOf<T>(KubeObject live, ObservedState observed)
-        where T : Resource =>
-        HealthOf(live, observed) is { } health && ResourceJson.TryRead<T>(live.Json) is not null ? health : null;
+    public static Health? HealthOfReadable(KubeObject live, ObservedState observed) =>
+        HealthOf(live, observed) is { } health && ResourceKinds.Get(live.Key.Type.Kind).CanRead(live) ? health : null;
 
     /// <summary>
     /// Returns the health of a resource that waits for its parent. The resource needs no change, and continues when the

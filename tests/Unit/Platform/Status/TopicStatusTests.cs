@@ -69,7 +69,7 @@ public sealed class TopicStatusTests
     private static KafkaTopicStatus? StatusWithoutCluster(World world)
     {
         var live = world.Observed.Find(World.Topic().Manifest.Key)!;
-        return MissingParent.HealthOf<KafkaTopic>(live, world.Observed) is { } health
+        return MissingParent.HealthOfReadable(live, world.Observed) is { } health
             ? TopicStatus.Of(live, view: null, health, DateTimeOffset.UnixEpoch)
             : null;
     }
