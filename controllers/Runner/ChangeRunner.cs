@@ -59,20 +59,7 @@ internal sealed class ChangeRunner(
             desired
         );
         var outcome = await impact.MeasureAsync(run, Dependencies.Of(desired.Manifest), () =>
-            RunAsync(
-                controller,
-                run,
-                parent,
-                async () =>
-                    await waitingUpdates.CheckAsync(run, stoppingToken)
-                    ?? await tenants.CheckAsync(run, stoppingToken)
-                    ?? await policies.CheckAsync(run, stoppingToken)
-                    ?? await acceptance.CheckAsync(run, stoppingToken)
-                    ?? await identities.CheckAsync(run, stoppingToken)
-                    ?? await holds.CheckAsync(controller, run, stoppingToken)
-                    ?? await ApplyAsync(controller, run, stoppingToken),
-                stoppingToken
-            )
+            RunAsync(controller, run, parent, () => TakeStepAsync(controller, run, stoppingToken), stoppingToken)
         );
         controller.RecordOutcome(run, outcome);
 
@@ -137,12 +124,22 @@ internal sealed class ChangeRunner(
         }
     }
 
-    private async Task<StepResult> ApplyAsync(
+    /// <summary>Runs the checks that every kind shares, and then the step of the controller.</summary>
+    private async Task<StepResult> TakeStepAsync(
         IKindController controller,
         ChangeRun run,
         CancellationToken cancellationToken
     )
     {
+        var stopped = await waitingUpdates.CheckAsync(run, cancellationToken)
+            ?? await tenants.CheckAsync(run, cancellationToken)
+            ?? await policies.CheckAsync(run, cancellationToken)
+            ?? await acceptance.CheckAsync(run, cancellationToken)
+            ?? await identities.CheckAsync(run, cancellationToken)
+            ?? await holds.CheckAsync(controller, run, cancellationToken);
+        if (stopped is not null)
+            return stopped;
+
         // The status of an object in a server includes the record. Other changes can take hours, and write no status.
         if (ResourceKinds.Get(run.Desired.Key.Kind).Category != KindCategory.ServerObject)
             await acceptance.StoreAppliedAsync(run, cancellationToken);
