@@ -44,7 +44,7 @@ public static class ReconcilerServices
         services.AddKindObservers();
         services.AddSingleton<ServerViews>();
         services.AddSingleton<Loop.Reconciler>();
-        services.AddSingleton<CachedObserver>();
+        services.AddSingleton<OtherSourcesObserver>();
         services.AddSingleton<PassLoop>();
         services.AddSingleton<ReconcileLoop>();
         services.AddSingleton<GitSourceRunner>();

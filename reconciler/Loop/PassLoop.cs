@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -14,7 +15,9 @@ namespace GitOpsKafka.Reconciler.Loop;
 /// </summary>
 internal sealed class PassLoop(
     RevisionTracker tracker,
-    CachedObserver observer,
+    WatchCaches caches,
+    ServerViews views,
+    OtherSourcesObserver otherSources,
     Reconciler reconciler,
     DependencyMonitor dependencies,
     LoopSupervisor supervisor,
@@ -92,7 +95,12 @@ internal sealed class PassLoop(
         var startedAt = time.GetTimestamp();
         try
         {
-            var observed = observer.Observe() with { Head = head };
+            var observed = views.Observe(new ObservedState(caches.Observe())) with
+            {
+                Deleted = caches.ObserveDeleted(),
+                Others = otherSources.Observe(),
+                Head = head,
+            };
             var repeats = revision.IsValid && Interlocked.Exchange(ref _isRepetitionRequested, 0) == 1;
             reconciler.Repeated = repeats ? tracker.Declared : null;
             if (await reconciler.PassAsync(revision, observed, cancellationToken) is { } plan)
@@ -116,9 +124,9 @@ internal sealed class PassLoop(
 
         span?.DiscardIfIdle();
         _duration.Record(time.GetElapsedTime(startedAt).TotalSeconds);
-        observer.Invalidate(reconciler.Requested);
+        views.Invalidate(reconciler.Requested);
         // The view must be read again even if the drift would only be reported.
-        observer.Invalidate(reconciler.Unconfirmed.Select(drift => drift with { Blocked = null }));
+        views.Invalidate(reconciler.Unconfirmed.Select(drift => drift with { Blocked = null }));
         if (revision.IsValid && reconciler.Differences.NeedsViews)
             dependencies.RefreshViews.Signal();
         RequestObserver?.Invoke(reconciler.Requested);

@@ -105,7 +105,7 @@ internal sealed class GitSourceRunner(
             SystemResources = services.GetRequiredService<PlanPolicy>().SystemResources,
         };
         var reconciler = Create<Loop.Reconciler>(policy, requests);
-        var passes = Create<PassLoop>(tracker, Create<CachedObserver>(tracker), reconciler);
+        var passes = Create<PassLoop>(tracker, Create<OtherSourcesObserver>(tracker), reconciler);
         List<Func<CancellationToken, Task>> loops =
         [
             tracker.RunAsync,

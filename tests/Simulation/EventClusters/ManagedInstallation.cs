@@ -17,6 +17,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.EventClusters;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Loop;
+using GitOpsKafka.Reconciler.Sources;
 using GitOpsKafka.Simulation.Nodes;
 using GitOpsKafka.Simulation.Time;
 using GitOpsKafka.Tests.Support.Faults;
@@ -248,7 +249,7 @@ internal sealed class ManagedInstallation
             .AddSingleton(new RequestLog(_environment.Clock, TimeSpan.FromMinutes(5), dependencies))
             .AddSingleton<TrackedSources>()
             .AddSingleton<RevisionTracker>()
-            .AddSingleton<CachedObserver>()
+            .AddSingleton<OtherSourcesObserver>()
             .AddSingleton<LoopSupervisor>()
             .AddSingleton<PassLoop>()
             .AddKindObservers()
