@@ -44,7 +44,7 @@ public sealed class ChangeDelivery
     public long Offset { get; }
 
     /// <summary>The number of the attempt, starting at 1. Each failure of the handler increments it.</summary>
-    public int Attempt { get; internal set; } = 1;
+    public int Attempt { get; internal set; }
 
     /// <summary>
     /// Canceled when a change of the same resource is queued behind this one, with a higher commit sequence or with the

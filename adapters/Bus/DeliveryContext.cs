@@ -14,9 +14,6 @@ internal sealed class DeliveryContext(AssignedPartition partition, ChangeDeliver
     /// <summary>The slots of the event's lane.</summary>
     public LaneSlots Slots => slots;
 
-    /// <summary>The number of attempts that have started.</summary>
-    public int Attempts { get; set; }
-
     /// <summary>Canceled when a running handler must stop.</summary>
     public CancellationToken Lost => partition.Lost;
 }

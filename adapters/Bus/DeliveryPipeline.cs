@@ -34,7 +34,7 @@ internal sealed class DeliveryPipeline
             );
             // The later filters decode the event, which must not happen before it has a slot.
             pipe.UseFilter(new ConcurrencyFilter());
-            pipe.UseExecute(context => context.Delivery.Attempt = ++context.Attempts);
+            pipe.UseExecute(context => context.Delivery.Attempt++);
             pipe.UseFilter(new TelemetryFilter(logger, metrics, time));
             pipe.UseExecuteAsync(context => handler(context.Delivery, context.Lost));
         });
