@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Migrations.Clusters;
 using GitOpsKafka.Controllers.Migrations.Groups;
@@ -77,6 +78,7 @@ internal static class UpgradeCheck
                     ?? UnrecordedSettings.Find(live)
                 )
                 .OfType<UnfinishedOperation>(),
+            .. records.Select(FindEnding).OfType<UnfinishedOperation>(),
             .. byGroup[ResourceType.Secrets.Group]
                 .Where(live => live.Key.Type == ResourceType.Secrets)
                 .Select(SharedSecrets.Find)
@@ -91,6 +93,17 @@ internal static class UpgradeCheck
                 ResourceKinds.ResourceOf(live.Key),
                 "a replacement or an automatic action is in progress",
                 "wait until it has finished, or cancel it with 'gitopskafka operations cancel'"
+            )
+            : null;
+
+    /// <summary>A record of 0.2.0 does not remember the value of its annotation, which would therefore run again.</summary>
+    private static UnfinishedOperation? FindEnding(KafkaOperation record) =>
+        record is { IsFinished: false, Spec: { Type: "rebalance" or "replacement", Parameters: null } }
+        && (record.IsCancelRequested || record.Status.ReadState<JsonObject>()?["result"] is not null)
+            ? new UnfinishedOperation(
+                record.Resource,
+                $"its {record.Spec.Type} is about to end",
+                "wait until 'gitopskafka operations' shows its result"
             )
             : null;
 

@@ -49,7 +49,8 @@ internal sealed class OperationRunner(
             if (wait is not null)
                 return (wait, null);
 
-            _followed[operation.Record.Key] = true;
+            if (request.Type.MustArrive)
+                _followed[operation.Record.Key] = true;
             await operation.ReviewAsync(run.Request.Approval, cancellationToken);
             var result = operation.Record.IsFinished
                 ? null

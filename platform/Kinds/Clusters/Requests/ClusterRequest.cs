@@ -17,6 +17,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
 /// </summary>
 public static class ClusterRequest
 {
+    private const string ReplaceAnnotation = MetadataKeys.Prefix + "replace";
+
     public static ClusterRequest<RebalanceRequest> Rebalance { get; } =
         new("rebalance", text => BalanceRequest.Parse(text) is { } moves ? RebalanceRequest.Of(moves) : null)
         {
@@ -27,7 +29,7 @@ public static class ClusterRequest
     public static ClusterRequest<ReplacementRequest> Replace { get; } =
         new("replacement", text => NumberList.ParseOne(text) is { } id ? new ReplacementRequest { NodeId = id } : null)
         {
-            Annotation = MetadataKeys.Prefix + "replace",
+            Annotation = ReplaceAnnotation,
         };
 
     /// <summary>Several of them can run at once.</summary>
