@@ -54,7 +54,7 @@ internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStor
     /// <summary>Returns the operations of a type that a step may advance, in the order in which they run.</summary>
     public IEnumerable<TrackedOperation> Find(ClusterRun run, OperationType type) =>
         from record in type.PendingIn(run.Live, run.Observed)
-        where run.RecordFailure is null || record.IsRunning
+        where record.MissingApproval is null && (run.RecordFailure is null || record.IsRunning)
         select Track(record);
 
     public TrackedOperation Track(KafkaOperation record) => new(store, record);
