@@ -42,7 +42,7 @@ internal sealed class OffsetResetter(
             return default;
 
         var cluster = await kafka.For(group.ClusterKey).DescribeClusterAsync(cancellationToken);
-        var request = GroupResets.RequestOf(group, cluster.ClusterId, run.Resource.Live);
+        var request = GroupResets.RequestOf(group, cluster.ClusterId);
         return await operations.AdvanceAsync(run, request, TakeStepAsync, cancellationToken);
 
         async Task<StepResult> TakeStepAsync(TrackedOperation operation)

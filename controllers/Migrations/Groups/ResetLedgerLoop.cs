@@ -107,7 +107,7 @@ internal sealed class ResetLedgerLoop(IKubernetesApi kubernetes, WatchCaches cac
                 found.Spec.OffsetReset?.Id == id && found.GroupId == ledger.Group && found.ClusterKey == ledger.Cluster
             );
         if (group is not null)
-            return GroupResets.RequestOf(group, clusterId, live: null);
+            return GroupResets.RequestOf(group, clusterId);
 
         return new OperationRequest(GroupResets.Instance, ledger.Cluster, ledger.Cluster, ledger.Group, id)
         {

@@ -26,7 +26,7 @@ public sealed class GroupResets() : OperationType<OffsetReset>(Type)
         && resource.At("spec", "offsetReset") is not null
         && LiveRelatedResources.Read(ForeignFields.RemoveFrom(resource))
             is KafkaGroup { Spec.OffsetReset: not null } group
-            ? [RequestOf(group, FindClusterId(group.ClusterKey, observed), observed.FindIfObserved(resource.Key))]
+            ? [RequestOf(group, FindClusterId(group.ClusterKey, observed))]
             : [];
 
     /// <summary>Only the offsets in Kafka show the result of a running reset.</summary>
@@ -42,8 +42,7 @@ public sealed class GroupResets() : OperationType<OffsetReset>(Type)
 
     /// <param name="group">A group that has a reset.</param>
     /// <param name="clusterId">Null if it is unknown.</param>
-    /// <param name="live">The live resource, whose status has the result if the record is lost; null for none.</param>
-    public static OperationRequest RequestOf(KafkaGroup group, string? clusterId, KubeObject? live)
+    public static OperationRequest RequestOf(KafkaGroup group, string? clusterId)
     {
         var reset = group.Spec.OffsetReset!;
         return new OperationRequest(Instance, group.Key, group.ClusterKey, group.GroupId, reset.Id)
@@ -52,10 +51,6 @@ public sealed class GroupResets() : OperationType<OffsetReset>(Type)
             Server = clusterId,
             Parameters = reset,
             Hash = HashOfTarget(reset),
-            KnownResult =
-                GroupStatus.Read(live)?.OffsetReset is { } reported && reported.Id == reset.Id
-                    ? new KafkaOperationStatus { Phase = PhaseOf(reported.State), Since = reported.Time }
-                    : null,
         };
     }
 
@@ -63,9 +58,18 @@ public sealed class GroupResets() : OperationType<OffsetReset>(Type)
     public static string? FindClusterId(ResourceKey cluster, ObservedState observed) =>
         (observed.ReadIfObserved(cluster) as IServerResource)?.Identity.ClusterId;
 
-    internal static bool IsPending(KafkaGroup group, KubeObject? live, ObservedState observed) =>
-        group.Spec.OffsetReset is not null
-        && RequestOf(group, FindClusterId(group.ClusterKey, observed), live).IsPending(observed);
+    internal static bool IsPending(KafkaGroup group, KubeObject? live, ObservedState observed)
+    {
+        if (group.Spec.OffsetReset is not { } reset)
+            return false;
+        var request = RequestOf(group, FindClusterId(group.ClusterKey, observed));
+        if (request.Server is not null && observed.Objects.ContainsKey(ResourceType.KafkaOperations))
+            return request.IsPending(observed);
+
+        // A plan that cannot look up the record, such as an offline one, predicts it from the status.
+        return GroupStatus.Read(live)?.OffsetReset is not { State: not ResetState.Started } reported
+            || reported.Id != reset.Id;
+    }
 
     /// <summary>Blocks a change that gives an applied reset another target, because it would move no offset.</summary>
     internal static Change? BlockReuse(
@@ -78,7 +82,7 @@ public sealed class GroupResets() : OperationType<OffsetReset>(Type)
         if (change is not { Blocked: null } || group.Spec.OffsetReset is not { } reset)
             return change;
 
-        var request = RequestOf(group, FindClusterId(group.ClusterKey, observed), difference.Live);
+        var request = RequestOf(group, FindClusterId(group.ClusterKey, observed));
         var isReused = request.FindRecord(observed) is { } record
             ? record.HasResultOfOtherThan(request.Hash)
             : !change.IsUnmanaged && HasOtherTarget(difference.Previous, reset);

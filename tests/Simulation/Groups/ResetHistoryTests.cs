@@ -195,6 +195,19 @@ public sealed class ResetHistoryTests
             Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
         });
 
+    [Fact]
+    public void Status_does_not_replace_a_lost_record() =>
+        Run(async group =>
+        {
+            await group.CommitAsync(Reset("first"));
+            group.Consume(50, 50, 50);
+
+            await group.Platform.Environment.Kubernetes.DeleteAsync(RecordOf(group).Key, null, default);
+            await WaitAsync(group, minutes: 1);
+
+            Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
+        });
+
     /// <summary>A restore that brings back a waiting record looks the same as a restart of both processes.</summary>
     [Theory]
     [InlineData("worker", "GroupReady", AtStart)]

@@ -66,14 +66,7 @@ public sealed class OperationFormatTests
             Topics = [new TopicReset { Name = "orders", To = "latest" }],
         };
         var group = Read<KafkaGroup>("""{"clusterRef": {"name": "orders"}}""");
-        return GroupResets.RequestOf(
-            group with
-            {
-                Spec = group.Spec with { OffsetReset = reset },
-            },
-            "cluster",
-            live: null
-        );
+        return GroupResets.RequestOf(group with { Spec = group.Spec with { OffsetReset = reset } }, "cluster");
     }
 
     private static OperationRequest ConnectorRequest() =>
