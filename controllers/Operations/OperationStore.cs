@@ -58,24 +58,6 @@ internal sealed class OperationStore(IKubernetesApi kubernetes, IEventPublisher 
     /// <exception cref="KubernetesApiException">A conflict shows that the stored record has changed.</exception>
     public async Task<KafkaOperation> WriteAsync(KafkaOperation record, CancellationToken cancellationToken)
     {
-        // An apply keeps an omitted field that another manager owns, such as the tool that has restored the record.
-        // Applying another value first takes it over. A record has no empty strings, and any other value is an
-        // approval, so that write keeps the previous attempt.
-        if (
-            record is { Status.ApprovedBy: null, Live: { } previous }
-            && KafkaOperation.Read(previous) is { Status.ApprovedBy: { } approver } approved
-        )
-        {
-            var owned = approved.Status with
-            {
-                ApprovedBy = approver is [_, .., ' '] ? approver[..^1] : $"{approver} ",
-            };
-            record = record with
-            {
-                Live = (await WriteAsync(approved with { Status = owned }, cancellationToken)).Live,
-            };
-        }
-
         try
         {
             return await ApplyAsync(record.Live);

@@ -161,21 +161,18 @@ public sealed record KafkaOperation
     /// <summary>Returns the object to apply. It has no owner, so that it outlives the resources.</summary>
     public KubeObject ToObject()
     {
-        var json = Key.Type.NewObject(ToMetadata());
+        var json = Key.NewObject();
+        if (ResourceUid is not null)
+            json["metadata"]!["labels"] = new JsonObject { [ResourceUidLabel] = ResourceUid };
         // The API server compares the JSON, in which a stored spec may omit a field that has its default.
         json["spec"] = Live?.At("spec") is { } stored ? JsonObject.Create(stored) : WithoutEmptyStrings(Spec);
         json["status"] = WithoutEmptyStrings(Status);
+        // An apply keeps an omitted field that another manager owns, such as the tool that has restored the record.
+        if (Status.ApprovedBy is null && Live?.At("status")?.Text("approvedBy") is { Length: > 0 })
+            json["status"]!["approvedBy"] = "";
         if (History is not null)
             json["history"] = History;
         return KubeObject.Of(Key.Type, json);
-    }
-
-    private JsonObject ToMetadata()
-    {
-        var metadata = new JsonObject { ["name"] = Key.Name, ["namespace"] = Key.Namespace };
-        if (ResourceUid is not null)
-            metadata["labels"] = new JsonObject { [ResourceUidLabel] = ResourceUid };
-        return metadata;
     }
 
     /// <summary>A stored record omits its empty strings, and its spec must stay equal in every write.</summary>
