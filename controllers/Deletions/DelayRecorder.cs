@@ -57,8 +57,10 @@ internal sealed class DelayRecorder(
         {
             if (!wasHeld && now - deadline < RecordingTime)
                 return (live, null);
-            var restarted = now + DeletionDelays.LengthToRepeat(live, observed);
-            live = await kubernetes.ReplaceDeadlineAsync(live, DeletionDelays.Format(restarted), cancellationToken);
+            var restarted = DeletionDelays.Format(now + DeletionDelays.LengthToRepeat(live, observed));
+            // The write must not overwrite a postponement.
+            var patch = Preconditions.Require(live.ToAnnotationPatch(MetadataKeys.DeleteAt, restarted), live);
+            live = await kubernetes.ApplyAsync(patch, ApplyOptions.WorkerPatch, cancellationToken);
         }
 
         if (blocked is not null)
@@ -70,9 +72,6 @@ internal sealed class DelayRecorder(
             return (live, DelayHold.Canceled);
         return (live, IsCurrent(record, live) ? null : DelayHold.Unrecorded);
     }
-
-    /// <inheritdoc cref="DelayedDeletionOperation.FindInvalidRecord"/>
-    public ObjectKey? FindInvalidRecord(KubeObject live) => Type.FindInvalidRecord(live, records.Cached);
 
     /// <summary>Returns whether a deletion has no delay, or a stored record that allows it now.</summary>
     public async Task<bool> IsDueAsync(KubeObject live, CancellationToken cancellationToken) =>

@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Identity;
@@ -11,7 +12,7 @@ namespace GitOpsKafka.Controllers.Deletions;
 /// <summary>Records the deadline of a delayed deletion on its resource, and describes it. Thread-safe.</summary>
 internal sealed class DelayReporter(
     IKubernetesApi kubernetes,
-    DelayRecorder records,
+    OperationRecorder records,
     IEnumerable<IClientReader> clients,
     TimeProvider time
 )
@@ -57,7 +58,7 @@ internal sealed class DelayReporter(
         if (blocked.DelaySeconds is { } seconds && (!hasStarted || isResumed || isMoved))
         {
             var deadline = DeletionDelays.Format(NextDeadline(live, seconds));
-            live = await kubernetes.SetDeadlineAsync(live, deadline, cancellationToken);
+            live = await SetDeadlineAsync(live, deadline, cancellationToken);
         }
         else if (!hasStarted)
         {
@@ -97,7 +98,7 @@ internal sealed class DelayReporter(
     {
         if (live.Annotation(MetadataKeys.DeleteAt) is null)
             return live;
-        return await kubernetes.SetDeadlineAsync(live, null, cancellationToken);
+        return await SetDeadlineAsync(live, null, cancellationToken);
     }
 
     /// <summary>Returns the block that the status of a resource with a deadline must report now.</summary>
@@ -110,9 +111,9 @@ internal sealed class DelayReporter(
             return Keep($"its deletion was canceled; restore its manifest; to delete it now, run: {command}");
         if (hold == DelayHold.RecordInvalid)
         {
-            var record = records.FindInvalidRecord(live)?.ToString() ?? "one of its records";
+            var record = DelayedDeletionOperation.Instance.FindInvalidRecord(live, records.Cached)?.ToString();
             return Keep(
-                $"{record} has no valid status, and may have been canceled; "
+                $"{record ?? "one of its records"} has no valid status, and may have been canceled; "
                     + "restore its manifest, or delete that record to start the delay again"
             );
         }
@@ -153,6 +154,13 @@ internal sealed class DelayReporter(
         var recorded = DeletionDelays.HasStarted(live) ? DeletionDelays.DeadlineOf(live) : null;
         return (recorded > now.AddSeconds(seconds) ? recorded.Value : now.AddSeconds(seconds)).AddSeconds(1);
     }
+
+    private Task<KubeObject> SetDeadlineAsync(KubeObject live, string? value, CancellationToken cancellationToken) =>
+        kubernetes.ApplyAsync(
+            live.ToAnnotationPatch(MetadataKeys.DeleteAt, value),
+            ApplyOptions.WorkerPatch,
+            cancellationToken
+        );
 
     private IClientReader? ReaderOf(KubeObject live) =>
         clients.FirstOrDefault(reader => reader.Kind == live.Key.Type.Kind);
