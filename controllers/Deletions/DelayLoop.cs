@@ -13,12 +13,7 @@ namespace GitOpsKafka.Controllers.Deletions;
 /// Keeps the record and the status of each delayed deletion current, and reports a cancellation or that the deadline has
 /// passed. It deletes nothing: the reconciler sees the new reason, confirms the deletion with Git and requests it.
 /// </summary>
-internal sealed class DelayLoop(
-    UncachedObserver observer,
-    DelayReporter delays,
-    DelayRecorder records,
-    StatusWriter status
-) : ControlLoop
+internal sealed class DelayLoop(DelayReporter delays, DelayRecorder records, StatusWriter status) : ControlLoop
 {
     private static readonly TimeSpan RefreshInterval = TimeSpan.FromMinutes(1);
 
@@ -40,49 +35,26 @@ internal sealed class DelayLoop(
 
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        var (cached, hold) = await records.UpdateAsync(item.Live, blocked: null, cancellationToken);
-        var isHoldReported = hold == Removals.Of(cached)?.Hold;
-        var isOnlyDelayed = DeletionDelays.IsReported(cached);
-        if (!isOnlyDelayed && isHoldReported)
+        var (live, hold) = await records.UpdateAsync(item.Live, blocked: null, cancellationToken);
+        var isOnlyDelayed = DeletionDelays.IsReported(live);
+        if (!isOnlyDelayed && hold == Removals.Of(live)?.Hold)
             return LoopResult.After(RefreshInterval);
 
-        var block = isOnlyDelayed
-            ? await delays.DescribeAsync(cached, hold, cancellationToken)
-            : Removals.BlockOf(cached)!.Reason;
-        var isCurrent =
-            isHoldReported
-            && block == ReportedBlock.Of(cached)?.Reason
-            && Removals.Of(cached) is { } removal
-            && removal.Reason == block.Code
-            && removal.ObjectId == await delays.FindObjectIdAsync(cached, cancellationToken);
-        if (!isCurrent && !await TryReportAsync(cached, block, hold, cancellationToken))
-            return LoopResult.Retry;
+        var reported = Removals.BlockOf(live)!;
+        var block = isOnlyDelayed ? await delays.DescribeAsync(live, hold, cancellationToken) : reported.Reason;
+        var condition = Conditions.Blocked(reported, block, live.Generation, status.Now);
+        var removal = await delays.RecordOfAsync(live, condition, isDelayed: true, hold, cancellationToken);
+        if (block != ReportedBlock.Of(live)?.Reason || removal != Removals.Of(live))
+        {
+            // A revert or a postponement at the same time causes a conflict.
+            var needed = isOnlyDelayed ? null : NeededApproval.Of(live);
+            await status.WriteBlockOrConflictAsync(live, new(condition, removal, needed), cancellationToken);
+        }
+
         var now = status.Now;
         var refreshAt = now + RefreshInterval - TimeSpan.FromTicks(now.UtcTicks % RefreshInterval.Ticks);
-        var deadline = block.Code == DeletionDelays.Reason && hold is null ? DeletionDelays.DeadlineOf(cached) : null;
+        var deadline = block.Code == DeletionDelays.Reason && hold is null ? DeletionDelays.DeadlineOf(live) : null;
         var delay = (deadline < refreshAt ? deadline.Value : refreshAt) - now;
         return delay > TimeSpan.Zero ? LoopResult.After(delay) : LoopResult.Retry;
-    }
-
-    /// <summary>Writes with a precondition, because a revert may end the block at the same time.</summary>
-    /// <returns>False if the deadline or the block has changed since the cached resource.</returns>
-    private async Task<bool> TryReportAsync(
-        KubeObject cached,
-        BlockReason block,
-        DelayHold? hold,
-        CancellationToken cancellationToken
-    )
-    {
-        if (
-            await observer.GetLiveAsync(ResourceKinds.ResourceOf(cached.Key), cancellationToken) is not { } live
-            || Removals.BlockOf(live) != Removals.BlockOf(cached)
-            || live.Annotation(MetadataKeys.DeleteAt) != cached.Annotation(MetadataKeys.DeleteAt)
-        )
-            return false;
-        var condition = Conditions.Blocked(Removals.BlockOf(live), block, live.Generation, status.Now);
-        var removal = await delays.RecordOfAsync(live, condition, isDelayed: true, hold, cancellationToken);
-        var needed = DeletionDelays.IsReported(live) ? null : NeededApproval.Of(live);
-        await status.WriteBlockOrConflictAsync(live, new(condition, removal, needed), cancellationToken);
-        return true;
     }
 }

@@ -87,11 +87,6 @@ internal sealed class DelayReporter(
             ObjectId = isDelayed ? await FindObjectIdAsync(live, cancellationToken) : null,
         };
 
-    /// <summary>Returns the recorded ID of the object, or else its present one, or null if it is unknown.</summary>
-    public async Task<string?> FindObjectIdAsync(KubeObject live, CancellationToken cancellationToken) =>
-        Removals.Of(live)?.ObjectId
-        ?? (ReaderOf(live) is { } reader ? await reader.ReadIdAsync(live, cancellationToken) : null);
-
     /// <summary>Ends the delay, if the resource has one.</summary>
     /// <returns>The resource afterward.</returns>
     public async Task<KubeObject> CancelAsync(KubeObject live, CancellationToken cancellationToken)
@@ -154,6 +149,11 @@ internal sealed class DelayReporter(
         var recorded = DeletionDelays.HasStarted(live) ? DeletionDelays.DeadlineOf(live) : null;
         return (recorded > now.AddSeconds(seconds) ? recorded.Value : now.AddSeconds(seconds)).AddSeconds(1);
     }
+
+    /// <summary>Returns the recorded ID of the object, or else its present one, or null if it is unknown.</summary>
+    private async Task<string?> FindObjectIdAsync(KubeObject live, CancellationToken cancellationToken) =>
+        Removals.Of(live)?.ObjectId
+        ?? (ReaderOf(live) is { } reader ? await reader.ReadIdAsync(live, cancellationToken) : null);
 
     private Task<KubeObject> SetDeadlineAsync(KubeObject live, string? value, CancellationToken cancellationToken) =>
         kubernetes.ApplyAsync(
