@@ -47,7 +47,7 @@ public sealed record OperationRequest(
     /// <summary>Why a person must approve the operation, as a phrase that follows "because"; otherwise null.</summary>
     public string? ApprovalReason { get; init; }
 
-    /// <summary>The result with which the first record is created, because the request has run or must never run.</summary>
+    /// <summary>The result with which a new record is created, because the request has run or must never run.</summary>
     public KafkaOperationStatus? KnownResult { get; init; }
 
     /// <summary>The path of the field whose managers have made the request; null if the manifest has.</summary>

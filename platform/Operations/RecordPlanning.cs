@@ -22,13 +22,13 @@ public static class RecordPlanning
 
         // Neither an edit nor a revert ends a doubt about the history of an ID.
         var earlier = request.Id.Length > 0 ? previous?.Status : null;
-        var status = (latest is null ? request.KnownResult : null)
+        var status = request.KnownResult
             ?? new KafkaOperationStatus
             {
-                Attempt = (earlier?.Attempt ?? 0) + 1,
                 Interrupted = earlier?.Interrupted,
                 ApprovalReason = earlier?.ApprovalReason ?? origin.Doubt ?? request.ApprovalReason,
             };
+        status = status with { Attempt = (earlier?.Attempt ?? 0) + 1 };
         var record = new KafkaOperation
         {
             Spec = request.ToSpec(origin),

@@ -53,9 +53,17 @@ internal sealed class ResetLedgerLoop(IKubernetesApi kubernetes, WatchCaches cac
 
         foreach (var entry in ledger.Entries)
         {
-            var request = RequestOf(ledger, entry.Id, clusterId, item.Observed);
-            if (!await TryStoreAsync(request, entry.ToStatus(), cancellationToken))
+            var result = entry.ToStatus();
+            var request = RequestOf(ledger, entry.Id, clusterId, item.Observed) with { KnownResult = result };
+            if (await recorder.OpenAsync(request, Origin, changeId: null, cancellationToken) is not { } operation)
                 return LoopResult.Retry;
+
+            // A change has requested the reset again before the migration.
+            if (operation.Record.IsWaiting)
+            {
+                var concluded = operation.Record with { Status = result with { Attempt = operation.Status.Attempt } };
+                await recorder.Track(concluded).SaveAsync(concluded.Status, cancellationToken);
+            }
         }
 
         // A deletion has no precondition on the version, and the cache may lack the last entry of a previous worker.
@@ -65,54 +73,20 @@ internal sealed class ResetLedgerLoop(IKubernetesApi kubernetes, WatchCaches cac
         return LoopResult.Done;
     }
 
-    /// <summary>Stores the result in the waiting record of the request or in a new one, unless it has started.</summary>
-    /// <returns>False if an invalid object has the name of the latest record.</returns>
-    private async Task<bool> TryStoreAsync(
-        OperationRequest request,
-        KafkaOperationStatus result,
-        CancellationToken cancellationToken
-    )
-    {
-        var record = new KafkaOperation { Spec = request.ToSpec(Origin), Status = result };
-        if (await recorder.ReadLatestAsync(request, cancellationToken) is { } live)
-        {
-            if (KafkaOperation.Read(live) is not { } latest)
-                return false;
-            if (latest.IsRunning || latest.IsFinal)
-                return true;
-            record = latest.IsWaiting
-                ? latest with
-                {
-                    Status = result with { Attempt = latest.Status.Attempt },
-                }
-                : record with
-                {
-                    Status = result with { Attempt = latest.Status.Attempt + 1 },
-                    Sequence = latest.Sequence + 1,
-                };
-        }
-
-        await recorder.Track(record).SaveAsync(record.Status, cancellationToken);
-        return true;
-    }
-
     /// <summary>A ledger has no resource and no parameters, so only a live request provides them.</summary>
-    private static OperationRequest RequestOf(ResetLedger ledger, string id, string clusterId, ObservedState observed)
-    {
-        var group = observed
+    private static OperationRequest RequestOf(
+        ResetLedger ledger,
+        string id,
+        string clusterId,
+        ObservedState observed
+    ) =>
+        observed
             .OfType(GroupKind.Instance.Type)
-            .Values.Select(live => ResourceJson.TryRead<KafkaGroup>(live.Json))
-            .OfType<KafkaGroup>()
-            .FirstOrDefault(found =>
-                found.Spec.OffsetReset?.Id == id && found.GroupId == ledger.Group && found.ClusterKey == ledger.Cluster
-            );
-        if (group is not null)
-            return GroupResets.RequestOf(group, clusterId);
-
-        return new OperationRequest(GroupResets.Instance, ledger.Cluster, ledger.Cluster, ledger.Group, id)
+            .Values.SelectMany(live => GroupResets.Instance.FindRequests(live, observed))
+            .FirstOrDefault(found => found.Id == id && found.Target == ledger.Group && found.Parent == ledger.Cluster)
+        ?? new OperationRequest(GroupResets.Instance, ledger.Cluster, ledger.Cluster, ledger.Group, id)
         {
             Description = $"reset the offsets of group {ledger.Group} ({id})",
             Server = clusterId,
         };
-    }
 }
