@@ -160,7 +160,8 @@ internal sealed class OperationRunner(
             return Wait(run, "Progressing", $"another resource takes over request {request.Id}");
 
         var doubt = request.Type.MustArrive ? await FindDoubtAsync(run, request, cancellationToken) : null;
-        var origin = OriginOf(run, request) with { Doubt = doubt };
+        request = request with { ApprovalReason = doubt ?? request.ApprovalReason };
+        var origin = OriginOf(run, request);
         try
         {
             if (await recorder.OpenAsync(request, origin, run.Request.ChangeId, cancellationToken) is not { } operation)

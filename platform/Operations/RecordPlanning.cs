@@ -26,7 +26,7 @@ public static class RecordPlanning
             ?? new KafkaOperationStatus
             {
                 Interrupted = earlier?.Interrupted,
-                ApprovalReason = earlier?.ApprovalReason ?? origin.Doubt ?? request.ApprovalReason,
+                ApprovalReason = earlier?.ApprovalReason ?? request.ApprovalReason,
             };
         status = status with { Attempt = (earlier?.Attempt ?? 0) + 1 };
         var record = new KafkaOperation

@@ -13,9 +13,6 @@ public sealed record RequestOrigin(string Cause, string? Commit, string? Request
 
     public AutomationFeature? Feature { get; init; }
 
-    /// <summary>Why the request may have run although no record says so, as a phrase that follows "because".</summary>
-    public string? Doubt { get; init; }
-
     public static RequestOrigin Automatic(string reason) => new("automatic", Commit: null, reason);
 
     /// <summary>Returns the origin of a request that a change applies.</summary>
