@@ -20,7 +20,7 @@ internal sealed class DelayRecorder(
     ILogger<DelayRecorder> logger
 )
 {
-    /// <summary>The time within which the worker that ends a delay for an approval stores the record of it.</summary>
+    /// <summary>The time within which a worker stores the record of a new deadline.</summary>
     private static readonly TimeSpan RecordingTime = TimeSpan.FromMinutes(1);
 
     private static DelayedDeletionOperation Type => DelayedDeletionOperation.Instance;
@@ -46,16 +46,22 @@ internal sealed class DelayRecorder(
             return (live, IsStopped(record) || DeletionDelays.IsCanceled(live) ? DelayHold.Canceled : null);
 
         // The missing record may have been canceled, so the deadline of a new one must not surprise anyone.
-        var wasHeld = Removals.Of(live)!.Hold is DelayHold.Canceled or DelayHold.RecordInvalid;
-        var isApproved = blocked is { Reason.Code: DeletionDelays.Reason, DelaySeconds: 0 };
+        var hold = Removals.Of(live)!.Hold;
+        var wasHeld = hold is DelayHold.Canceled or DelayHold.RecordInvalid;
         var now = time.GetUtcNow();
+        var hasPassed = deadline <= now && blocked is not { Reason.Code: DeletionDelays.Reason, DelaySeconds: 0 };
+        var isOverdue =
+            hold is null
+            && blocked?.DelaySeconds is null
+            && now - Type.FindUnrecordedSince(live, observed) >= RecordingTime;
         if (
-            (wasHeld || (deadline <= now && !isApproved))
+            (wasHeld || hasPassed || isOverdue)
             && !IsCurrent(record, live)
             && !IsCurrent(await ReadAsync(request, cancellationToken), live)
         )
         {
-            if (!wasHeld && now - deadline < RecordingTime)
+            // An approval may have ended the delay just now.
+            if (!wasHeld && !isOverdue && now - deadline < RecordingTime)
                 return (live, null);
             var restarted = DeletionDelays.Format(now + DeletionDelays.LengthToRepeat(live, observed));
             // The write must not overwrite a postponement.

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -73,6 +74,16 @@ public sealed class DelayedDeletionOperation : OperationType<DelayedDeletionPara
     /// <summary>Returns the newest record of the resource that has changed since the start of its delay, or null.</summary>
     public KafkaOperation? FindLastRecord(KubeObject live, ObservedState observed) =>
         RecordsOf(live, observed).LastOrDefault(record => record.Status.Since >= StartOf(live));
+
+    /// <summary>Returns since when the deadline has needed a new record, or null if the last one is unfinished.</summary>
+    public DateTimeOffset? FindUnrecordedSince(KubeObject live, ObservedState observed)
+    {
+        var last = FindLastRecord(live, observed);
+        if (last is { IsFinished: false })
+            return null;
+        var edited = FieldOwners.LastWriteTime(live, $"metadata.annotations[{MetadataKeys.DeleteAt}]");
+        return new[] { StartOf(live), last?.Status.Since, edited }.Max();
+    }
 
     public override OperationResult Conclude(KafkaOperation record, KubeObject live, ObservedState observed)
     {

@@ -145,6 +145,17 @@ public sealed class DelayedDeletionRecordTests
         });
 
     [Fact]
+    public void Loss_of_a_record_before_its_cancellation_is_reported_starts_the_whole_delay_again() =>
+        RunAfterRemoval(async platform =>
+        {
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(2));
+
+            await platform.CancelAsync();
+
+            await AssertWholeDelayAfterLossAsync(platform, platform.Records[0]);
+        });
+
+    [Fact]
     public void Record_without_its_status_keeps_the_topic_until_it_is_deleted() =>
         RunAfterRemoval(async platform =>
         {
