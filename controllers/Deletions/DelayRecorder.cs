@@ -39,11 +39,14 @@ internal sealed class DelayRecorder(
         var observed = records.Cached;
         var request = Type.RequestOf(live);
         var record = request.FindRecord(observed);
-        if (!IsCurrent(record, live) && FindEarlierHold(live, observed) is { } earlier)
-            return (live, earlier);
+        if (!IsCurrent(record, live) && Type.FindInvalidRecord(live, observed) is not null)
+            return (live, DelayHold.RecordInvalid);
         // An invalid time requests nothing, so the loop of the record withdraws it.
         if (DeletionDelays.DeadlineOf(live) is not { } deadline)
-            return (live, IsStopped(record) || DeletionDelays.IsCanceled(live) ? DelayHold.Canceled : null);
+        {
+            var isCanceled = IsStopped(record) || DeletionDelays.IsCanceled(live) || Type.IsCanceled(live, observed);
+            return (live, isCanceled ? DelayHold.Canceled : null);
+        }
 
         // The missing record may have been canceled, so the deadline of a new one must not surprise anyone.
         var hold = Removals.Of(live)!.Hold;
@@ -124,14 +127,6 @@ internal sealed class DelayRecorder(
 
     private static bool IsStopped(KafkaOperation? record) =>
         record is { IsFinal: true } or { IsFinished: false, IsCancelRequested: true };
-
-    /// <summary>Returns why the other records of the resource prevent a new one, or null.</summary>
-    private static DelayHold? FindEarlierHold(KubeObject live, ObservedState observed)
-    {
-        if (Type.FindLastRecord(live, observed) is { IsCancelRequested: true })
-            return DelayHold.Canceled;
-        return Type.FindInvalidRecord(live, observed) is null ? null : DelayHold.RecordInvalid;
-    }
 
     private bool IsDue(KafkaOperation? record, KubeObject live) =>
         record is { IsFinished: false, IsCancelRequested: false }

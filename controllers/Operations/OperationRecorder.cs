@@ -131,10 +131,10 @@ internal sealed class OperationRecorder(
     )
     {
         // The index of all records would otherwise be rebuilt after each write.
-        var records = type.RecordsOf(resource, observed)
-            .Select(record => record.Live)
-            .Concat(type.FindRequests(resource, observed).Select(request => request.FindRecordObject(observed)))
+        var records = type.FindRequests(resource, observed)
+            .Select(request => request.FindRecordObject(observed))
             .OfType<KubeObject>()
+            .Concat(OperationIndex.ObjectsOf(resource, observed))
             .DistinctBy(record => record.Key)
             .ToImmutableDictionary(record => record.Key);
         for (var round = 1; round <= MaxRounds; round++)

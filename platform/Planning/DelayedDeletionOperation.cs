@@ -14,6 +14,13 @@ namespace GitOpsKafka.Platform.Planning;
 /// </summary>
 public sealed class DelayedDeletionOperation : OperationType<DelayedDeletionParameters>
 {
+    private static readonly KafkaOperationStatus Canceled = new()
+    {
+        Phase = OperationPhase.Canceled,
+        Message = "an earlier record of this deletion was canceled",
+        Unpublished = true,
+    };
+
     private DelayedDeletionOperation()
         : base("delayed-deletion") => IsCancelable = true;
 
@@ -56,23 +63,36 @@ public sealed class DelayedDeletionOperation : OperationType<DelayedDeletionPara
     {
         if (!DeletionDelays.HasStarted(resource) || DeletionDelays.DeadlineOf(resource) is null)
             return [];
-        var request = RequestOf(resource);
+        var request = RequestOf(resource) with { KnownResult = IsCanceled(resource, observed) ? Canceled : null };
         // The gate sends no further write for a running record that is canceled, so that record needs a result.
         var isStopped = request.FindRecord(observed) is { IsRunning: true, IsCancelRequested: true };
         return isStopped && !resource.IsTerminating ? [] : [request];
     }
 
-    /// <summary>Returns an invalid record of the resource, or null. A restore changes the UID, so any UID counts.</summary>
+    /// <summary>Returns an invalid record of the resource, or null.</summary>
     public ObjectKey? FindInvalidRecord(KubeObject live, ObservedState observed) =>
-        OperationIndex
-            .ObjectsOf(live, observed)
-            .Where(record => record.Key.Namespace == OperationIndex.ServerOf(live).Namespace)
-            .Where(record => record.At("spec")?.Text("type") == Name && KafkaOperation.Read(record) is null)
-            .MinBy(record => record.Key)
-            ?.Key;
+        ObjectsOf(live, observed).Where(record => KafkaOperation.Read(record) is null).Min(record => record.Key);
+
+    /// <summary>
+    /// Returns whether the newest record of the resource cancels its present removal. A resource that is restored without
+    /// its status gets another start, so a record with another UID counts however old it is.
+    /// </summary>
+    public bool IsCanceled(KubeObject live, ObservedState observed)
+    {
+        var newest = ObjectsOf(live, observed)
+            .Select(KafkaOperation.Read)
+            .OfType<KafkaOperation>()
+            .MaxBy(record => (record.Status.Since, record.Sequence));
+        if (newest is not ({ Status.Phase: OperationPhase.Canceled } or { IsCancelRequested: true }))
+            return false;
+        if (newest.ResourceUid == live.Uid)
+            return newest.Status.Since >= StartOf(live);
+        // The approval that resumes a deletion starts a delay without a length.
+        return newest.Status.Phase != OperationPhase.Succeeded && DeletionDelays.DeadlineOf(live) > StartOf(live);
+    }
 
     /// <summary>Returns the newest record of the resource that has changed since the start of its delay, or null.</summary>
-    public KafkaOperation? FindLastRecord(KubeObject live, ObservedState observed) =>
+    private KafkaOperation? FindLastRecord(KubeObject live, ObservedState observed) =>
         RecordsOf(live, observed).LastOrDefault(record => record.Status.Since >= StartOf(live));
 
     /// <summary>Returns since when the deadline has needed a new record, or null if the last one is unfinished.</summary>
@@ -108,6 +128,13 @@ public sealed class DelayedDeletionOperation : OperationType<DelayedDeletionPara
             is { IsCausedByCommit: true } cause
             ? cause.Commit.Sha
             : FindLastRecord(live, observed)?.Commit;
+
+    /// <summary>A restore changes the UID, so any UID counts.</summary>
+    private IEnumerable<KubeObject> ObjectsOf(KubeObject live, ObservedState observed) =>
+        OperationIndex
+            .ObjectsOf(live, observed)
+            .Where(record => record.Key.Namespace == OperationIndex.ServerOf(live).Namespace)
+            .Where(record => record.At("spec")?.Text("type") == Name);
 
     private static DateTimeOffset StartOf(KubeObject live) => Removals.Of(live)?.Since ?? default;
 

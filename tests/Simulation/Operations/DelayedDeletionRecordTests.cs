@@ -172,6 +172,43 @@ public sealed class DelayedDeletionRecordTests
             await AssertWholeDelayAfterLossAsync(platform, platform.Records[0]);
         });
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Restored_resource_keeps_its_cancellation_until_one_approval(bool hasStatus) =>
+        RunAfterRemoval(async platform =>
+        {
+            await CancelAsync(platform);
+            var kubernetes = platform.Platform.Environment.Kubernetes;
+            var restore = new WriteRequest("velero", "", SimulatedUser.Person);
+            var restoreOfStatus = new WriteRequest("velero", "status", SimulatedUser.Person);
+            string[] canceled = hasStatus ? ["Canceled"] : ["Canceled", "Canceled"];
+            kubernetes.UseAdmission(null);
+
+            // After a restore, the record has the UID of the lost resource.
+            kubernetes.Verbs.Update(platform.Records[0].Key, restore, json =>
+                json["metadata"]!["labels"]![KafkaOperation.ResourceUidLabel] = "lost"
+            );
+            if (!hasStatus)
+            {
+                kubernetes.Verbs.Update(LiveOf(platform).Key, restoreOfStatus, json =>
+                {
+                    json["status"]!.AsObject().Remove(RemovalStatus.Field);
+                    json["status"]!.AsObject().Remove("conditions");
+                });
+            }
+
+            await platform.ExpectAsync(canceled);
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
+            Assert.True(HasTopic(platform));
+            Assert.True(DeletionDelays.IsCanceled(LiveOf(platform)));
+
+            await platform.Platform.CauseAsync(
+                new Incident.ResourceAnnotated(Topic, MetadataKeys.Approve, "delete now until 2099-01-01")
+            );
+            await platform.ExpectAsync([.. canceled, "Succeeded"]);
+        });
+
     [Fact]
     public void Invalid_time_keeps_the_topic_until_it_is_corrected() =>
         RunAfterRemoval(async platform =>
