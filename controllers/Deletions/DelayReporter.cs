@@ -118,8 +118,8 @@ internal sealed class DelayReporter(
         if (DeletionDelays.DeadlineOf(live) is not { } deadline)
         {
             return Keep(
-                $"the annotation {MetadataKeys.DeleteAt} is not a time after its removal, in the format "
-                    + $"2027-01-31T09:30:00Z; to delete it now, run: {command}"
+                $"the annotation {MetadataKeys.DeleteAt} is not a time between its removal and the year 9999, "
+                    + $"in the format 2027-01-31T09:30:00Z; to delete it now, run: {command}"
             );
         }
 

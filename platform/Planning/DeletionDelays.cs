@@ -70,11 +70,14 @@ public static class DeletionDelays
             deletion.Blocked is not null && !Handovers.IsHandover(deletion) && HasStarted(observed.Find(deletion.Key)!)
         );
 
-    /// <returns>The deadline; null unless the annotation is an RFC 3339 time after the removal.</returns>
+    /// <returns>The deadline; null unless the annotation is an RFC 3339 time between the removal and the year 9999.</returns>
     public static DateTimeOffset? DeadlineOf(KubeObject live)
     {
-        // An earlier time is probably a postponement with a wrong year or month.
         var deadline = ParseDeadline(live.Annotation(MetadataKeys.DeleteAt));
+        // A delay that starts again needs a later time, which may not exist.
+        if (deadline?.UtcDateTime.Year == DateTime.MaxValue.Year)
+            return null;
+        // An earlier time is probably a postponement with a wrong year or month.
         return Removals.BlockOf(live)?.Since - deadline > ReportingTime ? null : deadline;
     }
 

@@ -225,6 +225,22 @@ public sealed class DelayedDeletionRecordTests
         });
 
     [Fact]
+    public void Latest_possible_time_keeps_the_topic_and_blocks_no_revert() =>
+        RunAfterRemoval(async platform =>
+        {
+            await SetDeadlineAsync(platform, "9999-12-31T23:59:59Z");
+            await platform.ExpectAsync("Withdrawn");
+
+            platform.Platform.Kill("reconciler");
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
+            await platform.PushAsync(Delayed);
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(2));
+
+            Assert.True(HasTopic(platform));
+            Assert.Null(Removals.Of(LiveOf(platform)));
+        });
+
+    [Fact]
     public void Deletion_of_a_connector_succeeds_with_its_finalizer()
     {
         var manifests = WrittenWorkloads.Patch(
