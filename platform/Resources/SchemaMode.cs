@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>The mode of a registry, which determines the allowed operations on its schemas.</summary>
+/// <summary>The mode of a registry or subject, which determines the allowed operations on its schemas.</summary>
 public enum SchemaMode
 {
     [JsonStringEnumMemberName("READWRITE")]

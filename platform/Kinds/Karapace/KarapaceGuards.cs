@@ -7,7 +7,7 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.Kinds.Karapace;
 
 /// <summary>
-/// Blocks a schema registry or REST proxy that cannot run as specified. Such a resource can exist if the
+/// Blocks a schema registry, schema or REST proxy that cannot run as specified. Such a resource can exist if the
 /// webhook was unavailable or the rule is newer than the resource.
 /// </summary>
 internal static class KarapaceGuards
@@ -21,6 +21,7 @@ internal static class KarapaceGuards
                     + "to another user"
             )
             : NotServed(
+                KarapaceRules.All,
                 identity.Resource,
                 new RelatedResourceSet(
                     new Resource?[] { related.Cluster, related.User, related.Registry }.OfType<Resource>(),
@@ -28,9 +29,9 @@ internal static class KarapaceGuards
                 )
             );
 
-    private static BlockReason? NotServed(Resource resource, IRelatedResources related)
+    public static BlockReason? NotServed(IEnumerable<Rule> rules, Resource resource, IRelatedResources related)
     {
-        var violations = Rule.Evaluate(KarapaceRules.All, new RuleInput(null, resource, related))
+        var violations = Rule.Evaluate(rules, new RuleInput(null, resource, related))
             .Select(violation => violation.ToString())
             .Order(StringComparer.Ordinal)
             .ToList();

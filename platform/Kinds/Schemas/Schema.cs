@@ -80,6 +80,9 @@ public sealed record SchemaSpec
     )]
     public SchemaCompatibility? Compatibility { get; init; }
 
+    [Description("Mode of the subject. Only READWRITE is supported. Defaults to the mode of the SchemaRegistry.")]
+    public SchemaMode? Mode { get; init; }
+
     [DefaultValue(false), Description("If true, the subject cannot be deleted.")]
     public bool DeletionProtection { get; init; }
 

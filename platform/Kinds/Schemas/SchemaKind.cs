@@ -63,6 +63,7 @@ public sealed class SchemaKind
             .. SubjectRules.All,
             .. SchemaSourceRules.All,
             .. ExternalServiceRules.ForDependents<Schema>(),
+            SchemaPlanning.ModeRule,
             SchemaPolicyRules.Compatibility,
             ExceptionRules.For<Schema>(),
         ];

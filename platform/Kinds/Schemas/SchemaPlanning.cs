@@ -1,4 +1,6 @@
+using GitOpsKafka.Platform.Kinds.Karapace;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
+using GitOpsKafka.Platform.Kinds.Karapace.Rules;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Servers;
@@ -14,9 +16,13 @@ internal static class SchemaPlanning
     /// </summary>
     public const string RefusedByRegistry = nameof(RefusedByRegistry);
 
+    public static Rule ModeRule { get; } = KarapaceRules.Mode<Schema>(schema => schema.Spec.Mode);
+
     /// <param name="schema">The desired schema with its <see cref="ReferencedVersions"/>.</param>
     public static Change? Plan(ResourceDifference difference, Schema schema, ObservedState observed)
     {
+        if (KarapaceGuards.NotServed([ModeRule], schema, NoRelatedResources.Instance) is { } notServed)
+            return difference.ToChange([], ExternalDifferences.None, notServed);
         var policy = ServerPolicy.Of(schema.RegistryKey, observed);
         var foreign = policy.CheckOwnership(schema);
         if (foreign is not null || SubjectState.Of(schema, observed) is not { } state)

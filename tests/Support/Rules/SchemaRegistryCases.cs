@@ -220,6 +220,12 @@ internal static class SchemaRegistryCases
         ),
         Denies(
             "SR-10",
+            Create(OrderValue.With(spec => spec with { Mode = SchemaMode.ReadOnly })),
+            "spec.mode: Invalid value: \"READONLY\": only READWRITE is supported; remove the field",
+            Create(OrderValue.With(spec => spec with { Mode = SchemaMode.ReadWrite }))
+        ),
+        Denies(
+            "SR-10",
             Create(Shop.With(spec => spec with { Mode = SchemaMode.Import })),
             "spec.mode: Invalid value: \"IMPORT\": only READWRITE is supported; remove the field",
             Create(Shop)

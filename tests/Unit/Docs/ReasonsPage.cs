@@ -446,8 +446,8 @@ internal static class ReasonsPage
         ],
         [
             "NotServed",
-            "A SchemaRegistry or RestProxy violates a [rule](rules.md) in combination with the live resources that "
-                + "it refers to.",
+            "A Schema violates a [rule](rules.md), or a SchemaRegistry or RestProxy violates a rule in "
+                + "combination with the live resources that it refers to.",
             "Fix the violations in the message.",
         ],
         [

@@ -35,14 +35,18 @@ internal static class KarapaceRules
                 + "and Kubernetes does not accept the same variable twice.",
             CheckManagedKeys
         ),
-        Rule.State<SchemaRegistry>(
+        Mode<SchemaRegistry>(registry => registry.Spec.Mode),
+    ];
+
+    public static Rule Mode<T>(Func<T, SchemaMode?> modeOf)
+        where T : Resource =>
+        Rule.State<T>(
             "SR-10",
             Severity.Deny,
             "The mode is READWRITE",
             "Karapace supports no other mode, so the registry would still accept writes as usual.",
-            (registry, _) => CheckMode(registry.Spec.Mode)
-        ),
-    ];
+            (resource, _) => CheckMode(modeOf(resource))
+        );
 
     private static IEnumerable<Finding> CheckRegistryFeatures(SchemaRegistrySpec spec)
     {
@@ -132,12 +136,12 @@ internal static class KarapaceRules
             );
     }
 
-    private static IEnumerable<Finding> CheckMode(SchemaMode mode)
+    private static IEnumerable<Finding> CheckMode(SchemaMode? mode)
     {
         if (mode is SchemaMode.ReadOnly or SchemaMode.Import)
             yield return Finding.Invalid(
                 FieldPath.Spec.Field("mode"),
-                Print.Value(Print.EnumValue(mode)),
+                Print.Value(Print.EnumValue(mode.Value)),
                 "only READWRITE is supported; remove the field"
             );
     }

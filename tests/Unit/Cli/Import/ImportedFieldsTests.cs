@@ -17,7 +17,7 @@ public sealed class ImportedFieldsTests
     [InlineData("ExternalSchemaRegistry", "allowDeletion ownership policies tenants undeclaredChanges")]
     [InlineData("KafkaTopic", "deletionPolicy deletionProtection exceptions")]
     [InlineData("KafkaUser", "authentication deletionProtection exceptions secret userName")]
-    [InlineData("Schema", "deletionProtection exceptions naming")]
+    [InlineData("Schema", "deletionProtection exceptions mode naming")]
     [InlineData("KafkaConnector", "autoRestart deletionProtection offsets")]
     [InlineData(
         "KafkaCluster",

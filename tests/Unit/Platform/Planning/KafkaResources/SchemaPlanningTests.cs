@@ -84,6 +84,22 @@ public sealed class SchemaPlanningTests
         AssertEffects(world, RegisterEffect);
     }
 
+    [Fact]
+    public void Unsupported_mode_is_blocked()
+    {
+        var change = Assert.Single(
+            new World().HasRegistry().HasInGit(World.Subject(""" "mode":"READONLY" """)).Plan().Changes
+        );
+
+        Assert.Equal(
+            new BlockReason(
+                "NotServed",
+                "spec.mode: Invalid value: \"READONLY\": only READWRITE is supported; remove the field [SR-10]"
+            ),
+            change.Blocked
+        );
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
