@@ -33,6 +33,12 @@ public abstract record StatelessPods
     [Description("CPU and memory requests and limits of each pod.")]
     public ComputeResources? Resources { get; init; }
 
+    [Description(
+        "Configures the Prometheus JMX exporter, which is disabled by default. "
+            + "Supported only for a KafkaConnect. Karapace serves /metrics on its own port."
+    )]
+    public Metrics? Metrics { get; init; }
+
     [Description("Customizes the pods. Values that the operator manages are rejected.")]
     public PodTemplate? Template { get; init; }
 

@@ -104,9 +104,6 @@ public sealed record KafkaConnectSpec : StatelessPods
     [Description("JVM options of each pod.")]
     public JvmOptions? Jvm { get; init; }
 
-    [Description("Configures the Prometheus JMX exporter, which is disabled by default.")]
-    public Metrics? Metrics { get; init; }
-
     [Description("Log levels and format. A level changes without a restart.")]
     public Logging? Logging { get; init; }
 }

@@ -61,6 +61,12 @@ internal static class HttpOptionCases
             "spec.authentication.users: Forbidden: limits nothing, because every KafkaUser with a password can log in; remove it",
             Create(Partners.With(spec => spec with { Authentication = new() { Type = HttpAuthenticationType.Kafka } }))
         ),
+        Denies(
+            "RP-134",
+            Create(Shop.With(spec => spec with { Metrics = new() { JmxExporterJar = "/opt/exporter.jar" } })),
+            "spec.metrics: Forbidden: has no effect, because Karapace serves /metrics on its own port; remove it",
+            Create(Shop.With(spec => spec with { Metrics = new() }))
+        ),
     ];
 
     private static SchemaRegistry Exposed(HttpExposure exposure) => Shop.With(spec => spec with { Expose = exposure });

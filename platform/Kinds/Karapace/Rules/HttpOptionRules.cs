@@ -31,12 +31,11 @@ internal static class HttpOptionRules
                 (old, resource, _) => CheckClassUnchanged(old, SpecOf(resource).Expose)
             )
             .For(RestProxy.KindName, SchemaRegistry.KindName),
-        Rule.State<RestProxy>(
+        HttpServiceRule.Deny(
             "RP-134",
-            Severity.Deny,
-            "A REST proxy has no list of users",
-            "The proxy would ignore the list, although it looks like a restriction.",
-            (proxy, _) => CheckNoUsers(proxy.Spec)
+            "No option is set that this kind ignores",
+            "A REST proxy has no list of users, and Karapace has no JMX exporter.",
+            (service, _) => CheckIgnoredOptions(service.Spec)
         ),
     ];
 
@@ -83,13 +82,21 @@ internal static class HttpOptionRules
         }
     }
 
-    private static IEnumerable<Finding> CheckNoUsers(RestProxySpec spec)
+    private static IEnumerable<Finding> CheckIgnoredOptions(HttpService spec)
     {
-        if (spec.Authentication is { Type: HttpAuthenticationType.Kafka, Users: not null })
+        if (spec is RestProxySpec { Authentication: { Type: HttpAuthenticationType.Kafka, Users: not null } })
         {
             yield return Finding.Forbidden(
                 FieldPath.Spec.Field("authentication").Field("users"),
                 "limits nothing, because every KafkaUser with a password can log in; remove it"
+            );
+        }
+
+        if (spec.Metrics is { } metrics && metrics != new Metrics())
+        {
+            yield return Finding.Forbidden(
+                FieldPath.Spec.Field("metrics"),
+                "has no effect, because Karapace serves /metrics on its own port; remove it"
             );
         }
     }

@@ -31,7 +31,8 @@ public sealed class ImportedFieldsTests
     [InlineData("KafkaMirror", "deletionProtection")]
     [InlineData(
         "RestProxy",
-        "authentication config deletionProtection driftDetection expose formats image maxRequestBytes schemaRegistryRef"
+        "authentication config deletionProtection driftDetection expose formats image maxRequestBytes metrics "
+            + "schemaRegistryRef"
     )]
     public void Each_field_is_either_imported_or_kept(string kind, string kept)
     {

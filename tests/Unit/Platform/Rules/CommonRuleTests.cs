@@ -69,6 +69,20 @@ public sealed class CommonRuleTests
     }
 
     [Theory]
+    [InlineData("RestProxy")]
+    [InlineData("SchemaRegistry")]
+    public void OpenAPI_schema_accepts_a_disabled_exporter(string kind)
+    {
+        var manifest = JsonElement.Parse(
+            $$"""
+            {"apiVersion":"gitopskafka.io/v1alpha1","kind":"{{kind}}","metadata":{"name":"shop","namespace":"streaming"},"spec":{"clusterRef":{"name":"prod"},"metrics":{"jmxExporter":false} } }
+            """
+        );
+
+        Assert.Empty(SchemaCheck.Check(KindSchema.Of(ResourceKinds.Get(kind)).Manifest, manifest));
+    }
+
+    [Theory]
     [InlineData(""" "cors":{"allowedOrigins":["*"]} """, "allows requests from all origins")]
     [InlineData(""" "consumer":{"maxInstances":10} """, "cannot limit the number of consumer instances")]
     [InlineData(""" "jvm":{"heap":"1Gi"} """, "unknown field \"jvm\"")]

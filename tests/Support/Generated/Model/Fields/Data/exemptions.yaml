@@ -1,4 +1,7 @@
 # The fields for which the product accepts no edit. The histories still set each field, and expect the rule to reject it.
+- fields: "{RestProxy,SchemaRegistry}.metrics*"
+  rule: RP-134
+  reason: Karapace serves its metrics itself.
 - fields: RestProxy.authentication.users*
   rule: RP-134
   reason: The clients of a REST proxy log in as KafkaUsers.
