@@ -45,6 +45,13 @@ public sealed class ReconcilerOptions
     public bool Paused { get; set; }
 
     /// <summary>
+    /// The time after which a request that has had no effect is repeated. Retries of failed changes do not wait for it.
+    /// </summary>
+    /// <value>The default is 5 minutes; 1 second to 1 day.</value>
+    [DurationRange("1s", "1d")]
+    public TimeSpan RequeueAfter { get; set; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>
     /// The time between two checks for drift, including the queries of Kafka, when nothing triggers one earlier.
     /// </summary>
     /// <value>The default is 30 seconds; 1 second to 1 hour.</value>

@@ -34,7 +34,7 @@ public static class ReconcilerServices
         services.AddSingleton<DependencyMonitor>();
         services.AddSingleton(provider => new RequestLog(
             provider.GetRequiredService<TimeProvider>(),
-            RequestLog.DefaultRepeatAfter,
+            provider.GetRequiredService<IOptions<ReconcilerOptions>>().Value.RequeueAfter,
             provider.GetRequiredService<DependencyStates>()
         ));
         services.TryAddSingleton<LoopSupervisor>();

@@ -31,11 +31,16 @@ public sealed class BusOptions
     /// <c>sasl.oauthbearer.method</c>, librdkafka requests OAuth tokens itself. Source:
     /// https://github.com/confluentinc/librdkafka/blob/master/CONFIGURATION.md.
     /// </summary>
-    /// <remarks>
-    /// A process reloads the TLS and SASL properties in its settings directory, and the files that they name. Other
-    /// keys need a restart, and so do credentials in environment variables or in a volume with <c>subPath</c>.
-    /// </remarks>
     public Dictionary<string, string> Kafka { get; set; } = [];
+
+    /// <summary>
+    /// How often a process checks the TLS and SASL properties in its settings directory, the files that they name, and
+    /// the id of an external topic for changes. Other keys need a restart, and so do credentials in environment
+    /// variables or in a volume with <c>subPath</c>.
+    /// </summary>
+    /// <value>Default 10 s.</value>
+    [DurationRange("100ms", "1h")]
+    public TimeSpan CredentialsInterval { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
     /// Whether to create the topic if it is missing, and to reject an existing topic that would lose events.
@@ -92,9 +97,6 @@ public sealed class BusOptions
     /// <value>Default 5 s.</value>
     [DurationRange("0s", "5m")]
     public TimeSpan ShutdownTimeout { get; set; } = TimeSpan.FromSeconds(5);
-
-    /// <summary>How often a process checks its credentials and the id of an external topic for changes.</summary>
-    internal TimeSpan CredentialsInterval { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>Reaches the brokers through the API server. Only the CLI sets it; null connects directly.</summary>
     internal PortForwarder? Forwarder { get; set; }

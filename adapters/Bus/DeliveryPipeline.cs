@@ -12,6 +12,9 @@ internal sealed class DeliveryPipeline
     /// <summary>MassTransit multiplies each delay by a random factor of up to this value.</summary>
     private const double MaxJitter = 1.25;
 
+    /// <summary>MassTransit rounds a shorter interval down to 0, and then never reaches the longest delay.</summary>
+    private static readonly TimeSpan MinInterval = TimeSpan.FromMilliseconds(2);
+
     private readonly IPipe<DeliveryContext> _pipe;
 
     public DeliveryPipeline(
@@ -28,8 +31,8 @@ internal sealed class DeliveryPipeline
                 retry.Exponential(
                     retryLimit: int.MaxValue,
                     minInterval: TimeSpan.Zero,
-                    maxInterval: options.MaxBackoff / MaxJitter,
-                    intervalDelta: options.InitialBackoff
+                    maxInterval: AtLeastMinInterval(options.MaxBackoff / MaxJitter),
+                    intervalDelta: AtLeastMinInterval(options.InitialBackoff)
                 )
             );
             // The later filters decode the event, which must not happen before it has a slot.
@@ -53,4 +56,6 @@ internal sealed class DeliveryPipeline
             return false;
         }
     }
+
+    private static TimeSpan AtLeastMinInterval(TimeSpan interval) => interval < MinInterval ? MinInterval : interval;
 }

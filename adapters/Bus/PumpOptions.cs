@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Events;
 
 namespace GitOpsKafka.Adapters.Bus;
@@ -56,6 +57,14 @@ public sealed class PumpOptions
     public int MoveConcurrency { get; set; } = 4;
 
     /// <summary>
+    /// The maximum number of started events under each of the concurrency limits, including those that wait for a slot
+    /// or a retry. Further events wait in a queue and do not delay other clusters.
+    /// </summary>
+    /// <value>Default 1000.</value>
+    [Range(1, 1_000_000)]
+    public int MaxBuffered { get; set; } = 1000;
+
+    /// <summary>
     /// The total size in bytes of the unfinished events at which fetching pauses for all clusters. Each event counts as
     /// its size plus 512 bytes. The limit is four times as high while a change waits for the event
     /// <c>change.confirmed</c>. For larger commits, raise this limit together with the worker's memory limit.
@@ -63,6 +72,24 @@ public sealed class PumpOptions
     /// <value>Default 32 MiB.</value>
     [Range(1024, int.MaxValue)]
     public int MaxBufferedBytes { get; set; } = 32 << 20;
+
+    /// <summary>
+    /// How long running handlers may continue after their partition is revoked or the process begins to stop. They are
+    /// then canceled.
+    /// </summary>
+    /// <value>Default 10 s.</value>
+    [DurationRange("0s", "4m")]
+    public TimeSpan RevokeTimeout { get; set; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>The average delay after the first failure of a handler. It doubles with each failure.</summary>
+    /// <value>Default 250 ms.</value>
+    [DurationRange("1ms", "1m")]
+    public TimeSpan InitialBackoff { get; set; } = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>The maximum delay between two attempts.</summary>
+    /// <value>Default 15 s.</value>
+    [DurationRange("1ms", "1h")]
+    public TimeSpan MaxBackoff { get; set; } = TimeSpan.FromSeconds(15);
 
     /// <summary>
     /// The static member id of this process, which must be unique in the group. A process that restarts with the same
@@ -80,22 +107,4 @@ public sealed class PumpOptions
         Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeUnblocked>(),
         Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeConfirmed>(),
     ];
-
-    /// <summary>
-    /// The maximum number of started events under each of the concurrency limits, including those that wait for a slot
-    /// or a retry. Further events wait in a queue and do not delay other clusters.
-    /// </summary>
-    internal int MaxBuffered { get; init; } = 1000;
-
-    /// <summary>
-    /// How long running handlers may continue after their partition is revoked or the process begins to stop. They are
-    /// then canceled.
-    /// </summary>
-    internal TimeSpan RevokeTimeout { get; set; } = TimeSpan.FromSeconds(10);
-
-    /// <summary>The average delay after the first failure of a handler. It doubles with each failure.</summary>
-    internal TimeSpan InitialBackoff { get; init; } = TimeSpan.FromMilliseconds(250);
-
-    /// <summary>The maximum delay between two attempts.</summary>
-    internal TimeSpan MaxBackoff { get; init; } = TimeSpan.FromSeconds(15);
 }

@@ -21,7 +21,7 @@ public sealed class CanaryClientFactory(
     public ICanaryClient Create(ResourceKey cluster) =>
         new CanaryClient(
             cancellationToken => _endpoints.ResolveAsync(cluster, cancellationToken),
-            KafkaAdminOptions.CredentialsInterval,
+            options.Value.CredentialsInterval,
             time,
             forwarder
         );

@@ -83,7 +83,7 @@ public sealed class ExternalServiceClients(
         if (
             entry is not null
             && entry.Version == version
-            && time.GetElapsedTime(entry.ResolvedAt) < KafkaAdminOptions.CredentialsInterval
+            && time.GetElapsedTime(entry.ResolvedAt) < options.Value.CredentialsInterval
         )
             return entry.Client;
 

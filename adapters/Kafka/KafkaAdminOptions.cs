@@ -7,9 +7,6 @@ namespace GitOpsKafka.Adapters.Kafka;
 /// </summary>
 public sealed class KafkaAdminOptions
 {
-    /// <summary>How long a certificate or a password is used before its Secret is read again.</summary>
-    internal static readonly TimeSpan CredentialsInterval = TimeSpan.FromSeconds(30);
-
     /// <value>
     /// Bootstrap servers by resource key, for clusters that are not reached through their Service:
     /// <c>KafkaCluster/streaming/orders</c> → <c>127.0.0.1:9092</c>. With the prefix <c>ssl://</c>, the connection is
@@ -35,6 +32,13 @@ public sealed class KafkaAdminOptions
     /// <value>The timeout of one request, from 1 second to 10 minutes. Default 15 seconds.</value>
     [DurationRange("1s", "10m")]
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(15);
+
+    /// <value>
+    /// How long a certificate or a password is used before its Secret is read again, from 1 second to 1 hour. Default
+    /// 30 seconds.
+    /// </value>
+    [DurationRange("1s", "1h")]
+    public TimeSpan CredentialsInterval { get; set; } = TimeSpan.FromSeconds(30);
 
     /// <value>
     /// The namespaces whose resources may authenticate to Amazon MSK with the AWS identity of this process, separated

@@ -73,7 +73,7 @@ public sealed class KafkaAdmins(
         new(
             cancellationToken => _endpoints.ResolveAsync(cluster, cancellationToken),
             Connect,
-            KafkaAdminOptions.CredentialsInterval,
+            options.Value.CredentialsInterval,
             time
         );
 

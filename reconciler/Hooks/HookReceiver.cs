@@ -28,10 +28,11 @@ internal sealed class HookReceiver(
     private const string WrongSecret =
         "the signature or token is invalid: check that both sides have the same secret and the correct time";
 
-    /// <summary>The time limit for receiving a request body.</summary>
-    private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(30);
-
-    private readonly DeliveryCache _deliveries = new(retention: TimeSpan.FromHours(1), capacity: 10_000, time);
+    private readonly DeliveryCache _deliveries = new(
+        options.Value.DeduplicationWindow,
+        options.Value.MaxDeliveryIds,
+        time
+    );
 
     public async Task<IResult> ReceiveAsync(HttpContext context)
     {
@@ -47,23 +48,27 @@ internal sealed class HookReceiver(
         var hasToken = credentials.TokenMatches(secret);
         if (!hasToken && !credentials.HasSignature)
             return Reject(context, StatusCodes.Status401Unauthorized, WrongSecret);
-        var maxBytes = options.Value.MaxBodyBytes;
-        using var deadline = new CancellationTokenSource(ReadTimeout, time);
+        var limits = options.Value;
+        using var deadline = new CancellationTokenSource(limits.ReadTimeout, time);
         using var reading = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, deadline.Token);
         byte[]? body;
         try
         {
-            body = await ReadBodyAsync(context.Request, maxBytes, reading.Token);
+            body = await ReadBodyAsync(context.Request, limits.MaxBodyBytes, reading.Token);
         }
         catch (OperationCanceledException)
             when (deadline.IsCancellationRequested && !context.RequestAborted.IsCancellationRequested)
         {
-            var problem = $"the body did not arrive within {ReadTimeout.TotalSeconds:0.#} s";
+            var problem = $"the body did not arrive within {limits.ReadTimeout.TotalSeconds:0.#} s";
             return Reject(context, StatusCodes.Status408RequestTimeout, problem);
         }
 
         if (body is null)
-            return Reject(context, StatusCodes.Status413PayloadTooLarge, $"the body is larger than {maxBytes} bytes");
+            return Reject(
+                context,
+                StatusCodes.Status413PayloadTooLarge,
+                $"the body is larger than {limits.MaxBodyBytes} bytes"
+            );
         return hasToken || credentials.SignatureMatches(body, secret, time.GetUtcNow())
             ? await AcceptAsync(headers, body)
             : Reject(context, StatusCodes.Status401Unauthorized, WrongSecret);

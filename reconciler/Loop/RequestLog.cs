@@ -27,11 +27,6 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
     /// <summary>The minimum time between two requests of an <see cref="IUrgentRepairEffect"/>.</summary>
     private static readonly TimeSpan UrgentRepairPause = TimeSpan.FromSeconds(15);
 
-    /// <summary>
-    /// The time after which a request that has had no effect is repeated. Retries of failed changes do not wait for it.
-    /// </summary>
-    public static TimeSpan DefaultRepeatAfter { get; } = TimeSpan.FromMinutes(5);
-
     /// <summary>The time after a request within which its worker has succeeded or given up.</summary>
     public static TimeSpan WorkerDeadline => WorkerTimeout + WorkerGrace;
 

@@ -97,7 +97,7 @@ internal sealed class GitSourceRunner(
         );
         var requests = new RequestLog(
             time,
-            RequestLog.DefaultRepeatAfter,
+            reconcilerOptions.Value.RequeueAfter,
             services.GetRequiredService<DependencyStates>()
         );
         var policy = SourceSettings.ToPolicy(source, reconcilerOptions.Value) with

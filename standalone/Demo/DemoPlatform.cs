@@ -80,11 +80,11 @@ internal abstract class DemoPlatform : IAsyncDisposable
                     ["Git:CacheDirectory"] = Path.Combine(Folder, "cache"),
                     ["Reconciler:ResyncInterval"] = "00:00:02",
                     ["Worker:Name"] = "demo",
+                    ["Pump:RevokeTimeout"] = "00:00:01",
                 }
             );
         builder.Logging.ClearProviders();
         builder.Services.AddSingleton(Time);
-        builder.Services.Configure<PumpOptions>(pump => pump.RevokeTimeout = TimeSpan.FromSeconds(1));
         Configure(builder);
         builder.Services.AddAllInOne(builder.Configuration);
         PostConfigure(builder.Services);

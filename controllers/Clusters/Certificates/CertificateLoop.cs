@@ -27,11 +27,6 @@ internal sealed class CertificateLoop(
     TimeProvider time
 ) : ClusterLoop
 {
-    /// <summary>The interval between two checks while nodes have not loaded their new certificates.</summary>
-    private readonly TimeSpan _pendingInterval = TimeSpan.FromSeconds(
-        Math.Min(15, options.Value.Interval.TotalSeconds)
-    );
-
     public override LoopSettings Settings { get; } =
         new("reconcile the certificates of", ResourceKinds.Clusters)
         {
@@ -74,10 +69,10 @@ internal sealed class CertificateLoop(
         {
             observed = started.Aggregate(observed, (known, record) => known.With(record));
             await reconciler.ReconcileAsync(cluster, generation, observed, presented, cancellationToken);
-            return LoopResult.After(_pendingInterval);
+            return LoopResult.After(options.Value.PendingInterval);
         }
 
-        return result.Plan.NodesToReload.IsEmpty ? LoopResult.Done : LoopResult.After(_pendingInterval);
+        return result.Plan.NodesToReload.IsEmpty ? LoopResult.Done : LoopResult.After(options.Value.PendingInterval);
     }
 
     public override Task ReleaseAsync(WorkItem item)

@@ -34,6 +34,16 @@ public sealed class CertificateOptions
     [DurationRange("1s", "1d")]
     public TimeSpan Interval { get; set; } = TimeSpan.FromMinutes(1);
 
+    /// <summary>The interval between two checks while nodes have not loaded their new certificates.</summary>
+    /// <value>1 second to 1 hour. Default 15 seconds.</value>
+    [DurationRange("1s", "1h")]
+    public TimeSpan PendingInterval { get; set; } = TimeSpan.FromSeconds(15);
+
+    /// <summary>How long to wait for a node to present its certificate.</summary>
+    /// <value>1 second to 1 minute. Default 5 seconds.</value>
+    [DurationRange("1s", "1m")]
+    public TimeSpan ProbeTimeout { get; set; } = TimeSpan.FromSeconds(5);
+
     internal CertificateTimes Times =>
         new()
         {

@@ -18,7 +18,7 @@ internal static class CertificateServices
         services.AddSingleton(provider => provider.GetRequiredService<IOptions<CertificateOptions>>().Value.Times);
         services.TryAddSingleton<ITlsProbe>(provider => new TlsProbe(
             provider.GetRequiredService<TimeProvider>(),
-            timeout: TimeSpan.FromSeconds(5),
+            provider.GetRequiredService<IOptions<CertificateOptions>>().Value.ProbeTimeout,
             provider.GetService<PortForwarder>()
         ));
         services.TryAddSingleton<CertificateMetrics>();

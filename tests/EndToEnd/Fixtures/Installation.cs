@@ -147,7 +147,7 @@ internal sealed class Installation(
                   - Bus__BootstrapServers={{bootstrapServers}}
                   - Webhook__GracePeriod=00:00:01
                   - Reconciler__ResyncInterval=00:00:03
-                  - Certificates__Interval=00:00:05
+                  - Certificates__PendingInterval=00:00:05
             secretGenerator:
               - {name: gitopskafka-git, files: [username, password, ca.crt], options: {disableNameSuffixHash: true} }
               - {name: gitopskafka-hooks, files: [secret], options: {disableNameSuffixHash: true} }

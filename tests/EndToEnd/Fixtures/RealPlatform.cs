@@ -456,6 +456,8 @@ public class RealPlatform : IAsyncLifetime
                 "--Worker:Image",
                 $"{ProductImage.Repository}:{ProductImage.Tag}",
                 "--Certificates:Interval",
+                "00:00:05",
+                "--Certificates:PendingInterval",
                 "00:00:02",
                 "--health-interval",
                 "00:00:02",

@@ -59,10 +59,7 @@ public sealed class StaleLeaderEpochTests
     public async Task Worker_handles_the_events_of_a_recreated_external_topic(bool wasRestarted)
     {
         await using var broker = await StartBrokerAsync();
-        await using var host = new EventTopicHost
-        {
-            CredentialsInterval = TimeSpan.FromMilliseconds(wasRestarted ? 200 : 10_000),
-        };
+        await using var host = new EventTopicHost { CredentialsInterval = wasRestarted ? "200ms" : "10s" };
         using var admin = ConnectTo(broker);
         await CreateAsync(admin, partitions: 2);
         if (wasRestarted)

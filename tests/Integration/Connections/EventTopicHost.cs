@@ -23,7 +23,7 @@ internal sealed class EventTopicHost : IAsyncDisposable
 
     public EventTopicHost() => _secret = _folder.CreateFolder("secret");
 
-    public TimeSpan CredentialsInterval { get; init; } = TimeSpan.FromMilliseconds(200);
+    public string CredentialsInterval { get; init; } = "200ms";
 
     public RecordedLog Log { get; } = new();
 
@@ -53,6 +53,7 @@ internal sealed class EventTopicHost : IAsyncDisposable
             $"--Bus:Topic={topic}",
             $"--Bus:SpoolDirectory={_folder.CreateFolder("spool")}",
             "--Bus:Partitions=2",
+            $"--Bus:CredentialsInterval={CredentialsInterval}",
             $"--Pump:GroupId={topic}",
         ];
         builder.Configuration.AddProcessSettings(arguments, WorkerSwitches.Table);
@@ -61,7 +62,6 @@ internal sealed class EventTopicHost : IAsyncDisposable
             .Services.AddBus(builder.Configuration.GetSection("Bus"))
             .AddEventPublisher(new PublisherName("worker", "/worker"))
             .AddEventPump(builder.Configuration.GetSection("Pump"), _ => HandleAsync)
-            .Configure<BusOptions>(bus => bus.CredentialsInterval = CredentialsInterval)
             .Configure<PumpOptions>(pump => pump.EventTypes = [Event(0).EventType]);
         _host = builder.Build();
         await _host.StartAsync();

@@ -238,6 +238,8 @@ public class LivePlatform : IAsyncLifetime
         {
             CollectorUrl = Collector.Url,
         };
+        // No node loads certificates here, so the worker checks them at the same short interval whether or not a reload
+        // is pending.
         Worker = new ProductProcess(
             "worker",
             _folder.Path,
@@ -247,6 +249,8 @@ public class LivePlatform : IAsyncLifetime
                 "--spool-directory",
                 _folder.CreateFolder("worker-spool"),
                 "--Certificates:Interval",
+                "00:00:02",
+                "--Certificates:PendingInterval",
                 "00:00:02",
                 "--Worker:ScanInterval",
                 "00:00:02",

@@ -28,7 +28,8 @@ internal sealed class ReplayProcesses(
         "--Worker:ScanInterval=00:00:02",
         "--Worker:DependencyTimeout=00:00:20",
         "--HealthChecks:Interval=00:00:02",
-        "--Certificates:Interval=00:00:02",
+        "--Certificates:Interval=00:00:05",
+        "--Certificates:PendingInterval=00:00:02",
     ];
 
     private readonly string _name = $"replay-{Guid.NewGuid():n}";

@@ -158,11 +158,11 @@ internal sealed class ReleasePlatform : IAsyncDisposable
                     ["Reconciler:ResyncInterval"] = "00:00:01",
                     ["Worker:Name"] = "worker-0",
                     ["Worker:Image"] = "gitopskafka:test",
+                    ["Pump:RevokeTimeout"] = "00:00:01",
                 }
             );
         builder
             .Services.AddSingleton(_time)
-            .Configure<PumpOptions>(pump => pump.RevokeTimeout = TimeSpan.FromSeconds(1))
             .AddSingleton<IKubernetesApi>(Kubernetes)
             .AddSingleton<IKafkaAdminProvider>(new ExternalServers(_kafka))
             .AddSingleton<ICanaryClientFactory>(_kafka)

@@ -65,7 +65,7 @@ internal sealed class SimulatedClients(
         var admin = new ReconnectingKafkaAdmin(
             cancellationToken => resolver.ResolveAsync(cluster, cancellationToken),
             endpoint => new ExternalAdmin(endpoint.Bootstrap, servers, journal),
-            KafkaAdminOptions.CredentialsInterval,
+            Options.CredentialsInterval,
             environment.Clock
         );
         return new ExternalClusterGuard(cluster, resolver, admin);

@@ -310,11 +310,11 @@ public sealed class PumpDispatcherTests(MockBusFixture bus) : IClassFixture<Mock
     }
 
     [Fact]
-    public async Task Timeout_in_the_handler_is_retried()
+    public async Task Timeout_in_the_handler_is_retried_with_the_shortest_allowed_delay()
     {
-        var backoff = TimeSpan.FromMilliseconds(5);
+        var millisecond = TimeSpan.FromMilliseconds(1);
         var lastAttempt = 0;
-        var dispatcher = CreateDispatcher(new PumpOptions { InitialBackoff = backoff }, (delivery, _) =>
+        var dispatcher = CreateDispatcher(new PumpOptions { InitialBackoff = millisecond }, (delivery, _) =>
         {
             lastAttempt = delivery.Attempt;
             return lastAttempt < 3 ? throw new TaskCanceledException() : Task.CompletedTask;

@@ -20,7 +20,7 @@ public sealed class SwitchTableTests
     [InlineData("1h30m")]
     [InlineData("01:30:00")]
     public void Duration_keys_accept_both_formats(string text) =>
-        Assert.Equal(TimeSpan.FromMinutes(90), Bind(Load($"--Reconciler:ResyncInterval={text}")).ResyncInterval);
+        Assert.Equal(TimeSpan.FromMinutes(90), Bind(Load($"--Reconciler:RequeueAfter={text}")).RequeueAfter);
 
     [Fact]
     public void Boolean_flag_needs_no_value()

@@ -113,7 +113,7 @@ public sealed class HookTests
     [Fact]
     public async Task Delivery_id_expires_after_the_retention_period()
     {
-        using var receiver = new HookReceiverFixture();
+        using var receiver = new HookReceiverFixture(("DeduplicationWindow", "01:00:00"));
         (string, string)[] headers = [("X-Signature", HookReceiverFixture.Sign(Push)), ("X-Delivery-Id", "1")];
         await receiver.SendAsync(Push, headers);
 
@@ -124,14 +124,18 @@ public sealed class HookTests
     }
 
     [Fact]
-    public void Oldest_delivery_id_is_evicted_at_the_limit()
+    public async Task Oldest_delivery_id_is_evicted_at_the_limit()
     {
-        var deliveries = new DeliveryCache(TimeSpan.FromHours(1), capacity: 2, TimeProvider.System);
+        using var receiver = new HookReceiverFixture(("MaxDeliveryIds", "2"));
+        async Task<int> DeliverAsync(string id) =>
+            (
+                await receiver.SendAsync(Push, ("X-Signature", HookReceiverFixture.Sign(Push)), ("X-Delivery-Id", id))
+            ).Status;
 
         foreach (var id in new[] { "1", "2", "3" })
-            Assert.True(deliveries.Add(id));
-        Assert.False(deliveries.Add("3"));
-        Assert.True(deliveries.Add("1"));
+            Assert.Equal(202, await DeliverAsync(id));
+        Assert.Equal(200, await DeliverAsync("3"));
+        Assert.Equal(202, await DeliverAsync("1"));
     }
 
     [Fact]
