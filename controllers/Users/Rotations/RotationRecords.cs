@@ -238,7 +238,7 @@ internal sealed class RotationRecords(
         run.IsRotationRequested = value != handled || value != live.Status.Rotation;
     }
 
-    /// <summary>Stores what the Secret shows about the earlier rotations, before the next one replaces its value.</summary>
+    /// <summary>Stores what is known about the earlier rotations, before the next one replaces their value.</summary>
     private async Task SettleEarlierAsync(
         KubeObject live,
         KafkaOperation next,
@@ -252,7 +252,8 @@ internal sealed class RotationRecords(
         {
             if (earlier.Status.State is not null)
                 continue;
-            if (earlier.Record.Spec.Request == handled)
+            // The Secret gets a generated password before Kafka does, so only the status confirms a rotation.
+            if (RotationOperation.IsIssued(earlier.Record, live))
                 await earlier.MarkRunningAsync(RotationOperation.Issued, cancellationToken);
             else
                 await earlier.FinishAsync(

@@ -8,6 +8,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Kubernetes;
 using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
@@ -191,6 +192,32 @@ public sealed class EarlierValueTests
             Assert.True(await _fixture.WorksAsync(login, "payments"));
             Assert.Null((await _fixture.StatusAsync()).Rotation);
         });
+
+    [Fact]
+    public void Replaced_rotation_whose_password_never_reached_Kafka_is_unconfirmed() =>
+        _fixture.Run(User(Scram, gracePeriod: null), async () =>
+        {
+            var leaked = await _fixture.ReadLoginAsync();
+
+            await CrashRotationAsync("first", before: "set-password");
+            await CrashRotationAsync("second", before: "set-password");
+
+            Assert.True(await _fixture.WorksAsync(leaked));
+            Assert.Equal("first Unconfirmed, second Running", await DescribeRecordsAsync());
+        });
+
+    /// <param name="before">The start of the description of the write that the worker does not reach.</param>
+    private async Task CrashRotationAsync(string value, string before)
+    {
+        await _fixture.Users.RotateAsync(value);
+        await Assert.ThrowsAsync<SimulatedCrashException>(() =>
+            _fixture.Users.ApplyAsync(_fixture.Desired, write =>
+            {
+                if (write.StartsWith(before, StringComparison.Ordinal))
+                    throw new SimulatedCrashException(write);
+            })
+        );
+    }
 
     private async Task<string> DescribeRecordsAsync()
     {
