@@ -147,18 +147,18 @@ internal sealed class RotationRecords(
         try
         {
             if (credential.Names?.Previous is null)
+            {
                 await operation.FinishAsync(OperationPhase.Succeeded, message: null, cancellationToken);
+                // The grace period of an earlier rotation has ended too.
+                await recorder.UpdateAsync(
+                    RotationOperation.Instance,
+                    run.Resource.Live!,
+                    recorder.Cached,
+                    cancellationToken
+                );
+            }
             else if (operation.Status.State is null)
                 await operation.MarkRunningAsync(RotationOperation.Issued, cancellationToken);
-            if (!run.IsRotationRequested)
-                return;
-
-            // This rotation has revoked what the earlier ones had replaced.
-            foreach (var earlier in await runner.FindRunningAsync(operation.Record, cancellationToken))
-            {
-                if (RotationOperation.IsIssued(earlier.Record, run.Resource.Live!))
-                    await earlier.FinishAsync(OperationPhase.Succeeded, message: null, cancellationToken);
-            }
         }
         catch (KubernetesApiException failure)
         {
@@ -229,7 +229,9 @@ internal sealed class RotationRecords(
             var user = ResourceJson.Read<KafkaUser>(live.Json);
             if (stored?.Previous?.ValidUntil(user) > time.GetUtcNow() && !live.IsConditionTrue("Stalled"))
                 return;
-            await SettleEarlierAsync(live, operation.Record, handled, cancellationToken);
+            if (handled is not null)
+                await RememberAsync(live, handled, isNew: false, cancellationToken);
+            await SettleEarlierAsync(live, cancellationToken);
             await operation.MarkRunningAsync(state: null, cancellationToken);
         }
 
@@ -238,29 +240,23 @@ internal sealed class RotationRecords(
         run.IsRotationRequested = value != handled || value != live.Status.Rotation;
     }
 
-    /// <summary>Stores what is known about the earlier rotations, before the next one replaces their value.</summary>
-    private async Task SettleEarlierAsync(
-        KubeObject live,
-        KafkaOperation next,
-        string? handled,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Stores what is known about the running rotations, before the next one replaces their value.</summary>
+    private async Task SettleEarlierAsync(KubeObject live, CancellationToken cancellationToken)
     {
-        if (handled is not null)
-            await RememberAsync(live, handled, isNew: false, cancellationToken);
-        foreach (var earlier in await runner.FindRunningAsync(next, cancellationToken))
+        var records = await OperationStore.ListAsync(kubernetes, live, cancellationToken);
+        foreach (var record in records.Values.Select(KafkaOperation.Read))
         {
-            if (earlier.Status.State is not null)
+            if (
+                record is not { IsRunning: true, Status.State: null }
+                || record.Spec.Type != RotationOperation.Instance.Name
+            )
                 continue;
+            var earlier = recorder.Track(record);
             // The Secret gets a generated password before Kafka does, so only the status confirms a rotation.
-            if (RotationOperation.IsIssued(earlier.Record, live))
+            if (RotationOperation.IsIssued(record, live))
                 await earlier.MarkRunningAsync(RotationOperation.Issued, cancellationToken);
             else
-                await earlier.FinishAsync(
-                    OperationPhase.Unconfirmed,
-                    $"the rotation {next.Spec.Request} has replaced it after its start",
-                    cancellationToken
-                );
+                await earlier.FinishAsync(OperationPhase.Unconfirmed, "another value replaced it", cancellationToken);
         }
     }
 

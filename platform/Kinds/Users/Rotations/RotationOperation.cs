@@ -100,7 +100,9 @@ public sealed class RotationOperation : OperationType
         {
             // A lost status does not show that the previous credential is revoked.
             var isRevoked = live.Status.UserName is not null && CredentialsStatus.Read(live)?.Previous is null;
-            return isRevoked ? OperationResult.Succeeded : null;
+            // The next rotation revokes that credential first, and starts its own grace period in the same change.
+            var isFollowed = record.Spec.Remembered && live.Status.Rotation is { } last && last != record.Spec.Request;
+            return isRevoked || isFollowed ? OperationResult.Succeeded : null;
         }
 
         var continues =

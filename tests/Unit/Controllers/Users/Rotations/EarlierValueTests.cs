@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
@@ -206,17 +207,35 @@ public sealed class EarlierValueTests
             Assert.Equal("first Unconfirmed, second Running", await DescribeRecordsAsync());
         });
 
+    [Fact]
+    public void Rotation_has_succeeded_when_the_grace_period_of_the_next_one_starts() =>
+        _fixture.Run(User(Scram), async () =>
+        {
+            await _fixture.RotateAsync("first");
+            await _fixture.RunLoopsAsync();
+            await _fixture.RotateAsync("second");
+
+            var live = (await _fixture.Users.FindAsync(UserFixture.User))!;
+            var results = (await _fixture.Users.ListRecordsAsync(RotationOperation.Instance))
+                .Select(record => KafkaOperation.Read(record)!)
+                .ToDictionary(
+                    record => record.Spec.Request,
+                    record => RotationOperation.Instance.Conclude(record, live, ObservedState.Unknown)
+                );
+
+            Assert.Equal(OperationResult.Succeeded, results["first"]);
+            Assert.Null(results["second"]);
+        });
+
     /// <param name="before">The start of the description of the write that the worker does not reach.</param>
     private async Task CrashRotationAsync(string value, string before)
     {
         await _fixture.Users.RotateAsync(value);
-        await Assert.ThrowsAsync<SimulatedCrashException>(() =>
-            _fixture.Users.ApplyAsync(_fixture.Desired, write =>
+        await Assert.ThrowsAsync<SimulatedCrashException>(() => _fixture.Users.ApplyAsync(_fixture.Desired, write =>
             {
                 if (write.StartsWith(before, StringComparison.Ordinal))
                     throw new SimulatedCrashException(write);
-            })
-        );
+            }));
     }
 
     private async Task<string> DescribeRecordsAsync()
