@@ -80,17 +80,16 @@ internal sealed class RotationRecords(
         {
             var request = await RequestOfAsync(user, live, value, cancellationToken);
             var record = await ReadRecordAsync(request, cancellationToken);
-            if (request.IsConcludedBy(record))
-            {
-                if (interrupted is not null && interrupted != value)
-                    return await AdvanceAsync(request with { Id = interrupted });
-                run.IsRotationRequested = !isSatisfied && await IsRevokedAsync(user, stored, access, cancellationToken);
-                if (run.IsRotationRequested || stored is null)
-                    run.Rotation = value;
-                return null;
-            }
+            var isDue = isSatisfied ? record is { IsFinished: false } : !request.IsConcludedBy(record);
+            if (isDue)
+                return await AdvanceAsync(request);
+            if (interrupted is not null && interrupted != value)
+                return await AdvanceAsync(request with { Id = interrupted });
 
-            return isSatisfied && record is not { IsFinished: false } ? null : await AdvanceAsync(request);
+            run.IsRotationRequested = !isSatisfied && await IsRevokedAsync(user, stored, access, cancellationToken);
+            if (run.IsRotationRequested || stored is null)
+                run.Rotation = value;
+            return null;
         }
         catch (KubernetesApiException failure)
         {

@@ -10,6 +10,7 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Tests.Support.Workers;
 using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
@@ -131,12 +132,7 @@ public sealed class EarlierValueTests
         {
             await RotateAsync("first");
             var login = await _fixture.ReadLoginAsync();
-            var record = Assert.Single(await _fixture.Users.ListRecordsAsync(RotationOperation.Instance));
-            var json = record.ToNode();
-            json["metadata"] = new JsonObject { ["name"] = record.Key.Name, ["namespace"] = record.Key.Namespace };
-            json.Remove("status");
-            await DeleteRecordsAsync();
-            await _fixture.Users.Api.ApplyAsync(KubeObject.Of(record.Key.Type, json), new("velero"), default);
+            await RestoreRecordWithoutStatusAsync();
             await RemoveStatusAsync();
 
             await _fixture.ApplyAsync();
@@ -227,6 +223,27 @@ public sealed class EarlierValueTests
             Assert.Null(results["second"]);
         });
 
+    [Fact]
+    public void Started_rotation_completes_after_a_revert_to_a_value_with_an_invalid_record() =>
+        _fixture.Run(User(Scram, gracePeriod: null), async () =>
+        {
+            await _fixture.RotateAsync("first");
+            var replaced = await _fixture.ReadLoginAsync();
+            await RestoreRecordWithoutStatusAsync();
+            await CrashRotationAsync("second", before: "apply Secret/");
+            await _fixture.Users.RotateAsync("first");
+
+            await _fixture.Users.RunWithLoopsAsync(async worker =>
+            {
+                await _fixture.Users.WaitAsync(5);
+                var request = ChangeRequests.Of(_fixture.Desired, "revert", ChangeOperation.Update);
+                await worker.ApplyAsync(request, _fixture.Desired);
+            });
+
+            Assert.False(await _fixture.WorksAsync(replaced));
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
+        });
+
     /// <param name="before">The start of the description of the write that the worker does not reach.</param>
     private async Task CrashRotationAsync(string value, string before)
     {
@@ -245,6 +262,16 @@ public sealed class EarlierValueTests
             .Select(KafkaOperation.Read)
             .Select(record => $"{record!.Spec.Request} {record.Status.Phase}");
         return string.Join(", ", lines.Order(StringComparer.Ordinal));
+    }
+
+    private async Task RestoreRecordWithoutStatusAsync()
+    {
+        var record = Assert.Single(await _fixture.Users.ListRecordsAsync(RotationOperation.Instance));
+        var json = record.ToNode();
+        json["metadata"] = new JsonObject { ["name"] = record.Key.Name, ["namespace"] = record.Key.Namespace };
+        json.Remove("status");
+        await DeleteRecordsAsync();
+        await _fixture.Users.Api.ApplyAsync(KubeObject.Of(record.Key.Type, json), new("velero"), default);
     }
 
     private async Task DeleteRecordsAsync()
