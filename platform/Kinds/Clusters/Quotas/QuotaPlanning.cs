@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
 
@@ -63,7 +64,12 @@ public static class QuotaPlanning
         QuotasView view
     )
     {
-        var previous = difference.Previous is { } old ? LiveRelatedResources.Read(old) : null;
+        // The worker has never set a quota that kubectl has added to a resource from Git.
+        var previous =
+            difference.Previous is { } old
+            && (difference.Desired.IsUnmanaged || FieldOwners.IsAppliedByUs(old, "spec.quotas"))
+                ? LiveRelatedResources.Read(old)
+                : null;
         if (
             previous is not IClusterWithQuotas managed
             || ServerPolicy.Of(previous).IsReadOnly

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 
@@ -51,6 +52,25 @@ public sealed class ExternalQuotaTests
         var cluster = world.Observed.FindExternalCluster(ExternalWorld.Key)!;
 
         Assert.Equal(reason, ExternalQuotas.FindHealth(cluster, world.World.GetLive(cluster.Key), null)?.Reason);
+    }
+
+    [Theory]
+    [InlineData(MetadataKeys.FieldManager, true)]
+    [InlineData("kubectl", false)]
+    public void Unrecorded_quota_is_removed_only_if_Git_has_declared_it(string manager, bool isRemoved)
+    {
+        var world = new ExternalWorld(Quotas).HasInGit(ExternalWorld.Cluster(""));
+        world.World.Edit(
+            key => key.Name == ExternalWorld.Key.Name,
+            json =>
+                json["metadata"]!["managedFields"] = JsonNode.Parse(
+                    $$"""[{"manager":"{{manager}}","operation":"Apply","fieldsV1":{"f:spec":{"f:quotas":{} } } }]"""
+                )
+        );
+
+        var effects = Plan(world, actual: 1024).SelectMany(change => change.Effects);
+
+        Assert.Equal(isRemoved, effects.OfType<SetClientQuota>().Any(quota => quota.IsRemoval));
     }
 
     private static List<Change> Plan(ExternalWorld world, long actual, bool isPaused = false)
