@@ -48,4 +48,7 @@ internal static partial class CaptureLog
 
     [LoggerMessage(6015, LogLevel.Information, "Retention deleted {Count} objects")]
     public static partial void ObjectsExpired(this ILogger logger, int count);
+
+    [LoggerMessage(6016, LogLevel.Warning, "Retention deleted nothing, because restore {Id} is unfinished")]
+    public static partial void RetentionSuspended(this ILogger logger, string id);
 }

@@ -105,10 +105,7 @@ internal sealed class CaptureLoop(
                     retention = new BackupRetention(repository, period, time);
                 applied = (repository.Format.Id, period);
                 if (Interlocked.Exchange(ref _isRetentionRequested, false) || retention.IsDue(last.Sequence))
-                {
-                    var result = await retention.RunAsync(cancellationToken);
-                    monitor.RetentionRan(result.First?.ToSummary(), result.DeletedObjects);
-                }
+                    monitor.RetentionRan(await retention.RunAsync(cancellationToken));
             }
             catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
             {

@@ -1,5 +1,6 @@
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Repair;
+using GitOpsKafka.Backup.Retention;
 using GitOpsKafka.Platform.BackupProtocol;
 using Microsoft.Extensions.Logging;
 
@@ -105,11 +106,16 @@ internal sealed class CaptureMonitor(CaptureMetrics metrics, TimeSpan stallThres
         Update(status => status with { Fault = fault });
     }
 
-    /// <param name="first">The oldest complete checkpoint that remains. Null if there is none.</param>
-    public void RetentionRan(CheckpointSummary? first, int deletedObjects)
+    public void RetentionRan(RetentionResult result)
     {
-        if (deletedObjects > 0)
-            logger.ObjectsExpired(deletedObjects);
+        if (result.DeletedObjects > 0)
+            logger.ObjectsExpired(result.DeletedObjects);
+        foreach (var restoreId in result.PinnedBy)
+            logger.RetentionSuspended(restoreId);
+        // After a repair from a copy, no later check finds the damage.
+        foreach (var damage in result.Damaged)
+            logger.DamageFound(damage.Key, damage.Problem);
+        var first = result.First?.ToSummary();
         Update(status =>
             status with
             {

@@ -1,7 +1,10 @@
 using GitOpsKafka.Backup;
+using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Backups;
+using GitOpsKafka.Tests.Support.Git;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Format;
 
@@ -195,6 +198,22 @@ public sealed class RetentionTests
         Assert.Equal((10, 0), (result.First!.Sequence, result.DeletedObjects));
         var resumed = await BackupReader.OpenPinnedAsync(backup.Repository, "undo", backup.Time, None);
         Assert.Equal(5, (await SampleBackup.ReadAsync(resumed, 5))["orders/0"].Count);
+    }
+
+    [Fact]
+    public async Task Pod_logs_the_pins_and_the_damage_that_a_run_has_found()
+    {
+        var backup = await CreateRollingBackupAsync(_store, rounds: 3);
+        await BackupReader.OpenPinnedAsync(backup.Repository, "undo", backup.Time, None);
+        await _store.DeleteAsync(ObjectKeys.Checkpoint(3), None);
+        var log = new MemoryLog<CaptureMonitor>();
+        using var meters = new UnobservedMeters();
+        var monitor = new CaptureMonitor(new CaptureMetrics(meters), TimeSpan.FromMinutes(1), log);
+
+        monitor.RetentionRan(await backup.Retention(minutes: 1).RunAsync(None));
+
+        Assert.Contains(log.Lines, line => line.Contains("restore undo is unfinished", StringComparison.Ordinal));
+        Assert.Contains(log.Lines, line => line.Contains(ObjectKeys.Checkpoint(3), StringComparison.Ordinal));
     }
 
     [Fact]
