@@ -240,27 +240,20 @@ internal sealed class CredentialReconciler(
     /// Updates the Secret to match the cluster, and renews a certificate that is due. A password is not changed.
     /// </summary>
     /// <param name="live">The live KafkaUser, which must have a managed credential.</param>
-    /// <returns>
-    /// Null if the Secret is missing, belongs to another owner or has no credential. Issuing a new credential requires
-    /// a change.
-    /// </returns>
-    public async Task<CredentialInfo?> RefreshAsync(
+    /// <param name="stored">The state in <paramref name="secret"/>.</param>
+    public async Task<CredentialInfo> RefreshAsync(
         KubeObject live,
+        KubeObject secret,
+        RotationState stored,
         ClientAccess access,
         CancellationToken cancellationToken
     )
     {
         var user = ResourceJson.Read<KafkaUser>(live.Json);
-        if (
-            await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken) is not { } secret
-            || !UserSecrets.IsOwnedBy(user, secret)
-            || UserCredential.Read(secret, user.Spec.Authentication!.Type) is not { } existing
-        )
-            return null;
+        var (existing, rotation) = (stored.Credential, stored.Request);
         var credential = existing is UserCredential.WithCertificate certificate
             ? (await RenewAsync(user, certificate, access, cancellationToken))!
             : existing;
-        var rotation = secret.Annotation(MetadataKeys.Rotate);
         Task<CredentialInfo> WriteAsync() =>
             WriteSecretAsync(live, user, secret, credential, access, rotation, cancellationToken);
         var renewal = new ServerWrite(

@@ -9,6 +9,8 @@ using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rendering;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -160,10 +162,21 @@ internal sealed class UserSecretLoop(
         CancellationToken cancellationToken
     )
     {
-        await rotations.ReviewAsync(live, access, cancellationToken);
-        var credential = CredentialsStatus.Read(live) is null
-            ? await credentials.RefreshAsync(live, access, cancellationToken)
-            : await rotator.RefreshAsync(live, access, unknown, cancellationToken);
+        var user = ResourceJson.Read<KafkaUser>(live.Json);
+        CredentialInfo? credential = null;
+        // Only a change issues a credential if the Secret is missing, belongs to another owner or has none.
+        if (
+            await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken) is { } secret
+            && UserSecrets.IsOwnedBy(user, secret)
+            && RotationSecrets.Read(user, secret) is { } stored
+        )
+        {
+            await rotations.ReviewAsync(live, stored, access, cancellationToken);
+            credential = CredentialsStatus.Read(live) is null
+                ? await credentials.RefreshAsync(live, secret, stored, access, cancellationToken)
+                : await rotator.RefreshAsync(live, secret, stored, access, unknown, cancellationToken);
+        }
+
         var refreshed = UserStatus.Ready(live, live.Status.UserName!, credential, status.Now);
         // The manifest of an observed user was not applied, so the user may not be up to date.
         if (ExternalReasons.IsOnlyObserved(live))

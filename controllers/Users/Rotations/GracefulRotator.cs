@@ -77,21 +77,16 @@ internal sealed class GracefulRotator(
     /// Updates the Secret to match the cluster, renews a certificate that is due, and reports the end of a grace
     /// period. It does not write to Kafka: the reconciler requests the revocation when it sees the status.
     /// </summary>
-    /// <returns>Null if the Secret is missing, belongs to another owner or has no credential.</returns>
-    public async Task<CredentialInfo?> RefreshAsync(
+    public async Task<CredentialInfo> RefreshAsync(
         KubeObject live,
+        KubeObject liveSecret,
+        RotationState state,
         ClientAccess access,
         UnknownCertificates unknown,
         CancellationToken cancellationToken
     )
     {
         var user = ResourceJson.Read<KafkaUser>(live.Json);
-        if (
-            await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken) is not { } liveSecret
-            || !UserSecrets.IsOwnedBy(user, liveSecret)
-            || RotationSecrets.Read(user, liveSecret) is not { } state
-        )
-            return null;
         var admin = kafka.For(user.ClusterKey);
         UnknownCertificates.EnsureNone(user, await unknown.FindAsync(admin, user, state, cancellationToken));
         // The name of a successor derives from the certificate, so a renewal would hide it.

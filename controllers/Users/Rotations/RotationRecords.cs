@@ -42,10 +42,8 @@ internal sealed class RotationRecords(
             return observed;
         try
         {
-            var request = await RequestOfAsync(user, live, value, cancellationToken);
-            return await ReadRecordAsync(request, cancellationToken) is { } record
-                ? observed.WithView(user.Key, record)
-                : observed;
+            var (_, record) = await FindAsync(user, live, value, cancellationToken);
+            return record is null ? observed : observed.WithView(user.Key, record);
         }
         catch (KubernetesApiException)
         {
@@ -78,8 +76,7 @@ internal sealed class RotationRecords(
             run.Rotation = value;
         try
         {
-            var request = await RequestOfAsync(user, live, value, cancellationToken);
-            var record = await ReadRecordAsync(request, cancellationToken);
+            var (request, record) = await FindAsync(user, live, value, cancellationToken);
             var isDue = isSatisfied ? record is { IsFinished: false } : !request.IsConcludedBy(record);
             if (isDue)
                 return await AdvanceAsync(request);
@@ -125,10 +122,18 @@ internal sealed class RotationRecords(
             : new KafkaOperationStatus { Phase = OperationPhase.Succeeded };
         try
         {
-            var request = await RequestOfAsync(user, live, handled, cancellationToken) with { KnownResult = result };
+            var (request, record) = await FindAsync(user, live, handled, cancellationToken);
             var origin = RequestOrigin.Automatic("the Secret has handled the value");
-            if (await recorder.ReadLatestAsync(request, cancellationToken) is null)
-                await recorder.OpenAsync(request, origin, changeId: null, cancellationToken);
+            if (record is null)
+                await recorder.OpenAsync(
+                    request with
+                    {
+                        KnownResult = result,
+                    },
+                    origin,
+                    changeId: null,
+                    cancellationToken
+                );
         }
         catch (Exception failure) when (failure is KubernetesApiException or ServerApiException)
         {
@@ -169,44 +174,33 @@ internal sealed class RotationRecords(
 
     /// <summary>Compares the Secret of a user without a change with the records of its rotations.</summary>
     /// <exception cref="KubernetesApiException">The Secret is from before a rotation that has a result.</exception>
-    public async Task ReviewAsync(KubeObject live, ClientAccess access, CancellationToken cancellationToken)
+    public async Task ReviewAsync(
+        KubeObject live,
+        RotationState stored,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
     {
-        var user = ResourceJson.Read<KafkaUser>(live.Json);
-        if (
-            (live.Annotation(MetadataKeys.Rotate) ?? live.Status.Rotation) is not { } value
-            || await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken) is not { } secret
-            || !UserSecrets.IsOwnedBy(user, secret)
-            || RotationSecrets.Read(user, secret) is not { } stored
-        )
-            return;
         if (stored is { Request: { } handled, Previous: null } && handled == live.Status.Rotation)
             await RememberAsync(live, handled, isNew: false, cancellationToken);
-        if (stored.Request == value || live.Annotation(MetadataKeys.Rotate) is null)
+        if (live.Annotation(MetadataKeys.Rotate) is not { } value || value == stored.Request)
             return;
-        if (await IsUndoneAsync())
+        var user = ResourceJson.Read<KafkaUser>(live.Json);
+        try
         {
-            throw new KubernetesApiException(
-                HttpStatusCode.Forbidden,
-                stored.Credential is UserCredential.WithPassword
-                    ? KafkaPasswords.PasswordOutdated
-                    : NewerCertificates.CertificateOutdated,
-                $"{secret.Key} has a revoked credential, as after a restore; the worker repeats the rotation {value}"
-            );
+            var (request, record) = await FindAsync(user, live, value, cancellationToken);
+            if (request.IsConcludedBy(record) && await IsRevokedAsync(user, stored, access, cancellationToken))
+                throw new KubernetesApiException(
+                    HttpStatusCode.Forbidden,
+                    stored.Credential is UserCredential.WithPassword
+                        ? KafkaPasswords.PasswordOutdated
+                        : NewerCertificates.CertificateOutdated,
+                    $"{UserSecrets.KeyOf(user)} has a revoked credential, as after a restore; the worker repeats the rotation {value}"
+                );
         }
-
-        async Task<bool> IsUndoneAsync()
+        catch (ServerApiException)
         {
-            try
-            {
-                var request = await RequestOfAsync(user, live, value, cancellationToken);
-                return request.IsConcludedBy(await ReadRecordAsync(request, cancellationToken))
-                    && await IsRevokedAsync(user, stored, access, cancellationToken);
-            }
-            catch (ServerApiException)
-            {
-                // A certificate must be renewed while Kafka is unavailable. The next change repeats this check.
-                return false;
-            }
+            // A certificate must be renewed while Kafka is unavailable. The next change repeats this check.
         }
     }
 
@@ -278,16 +272,17 @@ internal sealed class RotationRecords(
             : CertificateNames.MayBeRenamed(user, access) && history.HasCertificate(stored.UserName);
     }
 
-    private async Task<OperationRequest> RequestOfAsync(
+    /// <returns>The request of a value, and its latest record unless there is none or it is invalid.</returns>
+    private async Task<(OperationRequest Request, KafkaOperation? Record)> FindAsync(
         KafkaUser user,
         KubeObject? live,
         string value,
         CancellationToken cancellationToken
-    ) => RotationOperation.RequestOf(user, live, value, await histories.ReadClusterIdAsync(user, cancellationToken));
-
-    /// <returns>The latest record; null if there is none, or if it is invalid.</returns>
-    private async Task<KafkaOperation?> ReadRecordAsync(
-        OperationRequest request,
-        CancellationToken cancellationToken
-    ) => await recorder.ReadLatestAsync(request, cancellationToken) is { } latest ? KafkaOperation.Read(latest) : null;
+    )
+    {
+        var clusterId = await histories.ReadClusterIdAsync(user, cancellationToken);
+        var request = RotationOperation.RequestOf(user, live, value, clusterId);
+        var latest = await recorder.ReadLatestAsync(request, cancellationToken);
+        return (request, latest is null ? null : KafkaOperation.Read(latest));
+    }
 }
