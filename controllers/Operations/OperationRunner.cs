@@ -159,7 +159,10 @@ internal sealed class OperationRunner(
         )
             return Wait(run, "Progressing", $"another resource takes over request {request.Id}");
 
-        var doubt = request.Type.MustArrive ? await FindDoubtAsync(run, request, cancellationToken) : null;
+        var doubt =
+            request.Type.MustArrive && !IsFollowed(request)
+                ? await FindDoubtAsync(run, request, cancellationToken)
+                : null;
         request = request with { ApprovalReason = doubt ?? request.ApprovalReason };
         var origin = OriginOf(run, request);
         try
@@ -189,6 +192,12 @@ internal sealed class OperationRunner(
         request is not { Path: null, AutomaticReason: null } && run.Resource.Live is { } live
             ? RequestOrigin.Of(request, live, ObservedState.Unknown)
             : RequestOrigin.Of(run.Request.Cause);
+
+    /// <summary>A rename replaces the record of a request, but does not make this worker doubt that request.</summary>
+    private bool IsFollowed(OperationRequest request) =>
+        request.FindRecord(recorder.Cached) is { IsWaiting: true } record
+        && record.Spec.Hash == request.Hash
+        && _followed.ContainsKey(record.Key);
 
     /// <summary>Returns whether an unfinished record would repeat its write if it came from a restore.</summary>
     private bool MayRepeat(KafkaOperation stored) =>
