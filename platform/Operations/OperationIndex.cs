@@ -28,13 +28,19 @@ public static class OperationIndex
 
     /// <summary>Returns the valid records of a resource, oldest first, without those of a predecessor with its name.</summary>
     public static IEnumerable<KafkaOperation> RecordsOf(KubeObject live, ObservedState observed) =>
-        ObjectsOf(live, observed)
-            .Where(record => (record.Label(KafkaOperation.ResourceUidLabel) ?? live.Uid) == live.Uid)
-            .OrderBy(record => record.At("metadata")?.Text("creationTimestamp"), StringComparer.Ordinal)
-            .ThenBy(record => OperationKey.SequenceOf(record.Key))
-            .ThenBy(record => record.Key)
-            .Select(KafkaOperation.Read)
-            .OfType<KafkaOperation>();
+        Read(ObjectsOf(live, observed), live);
+
+    /// <summary>Does not parse the finished records, of which each rotation of a user leaves one.</summary>
+    public static IEnumerable<KafkaOperation> UnfinishedOf(KubeObject live, ObservedState observed) =>
+        Read(
+            ObjectsOf(live, observed)
+                .Where(record =>
+                    record.At("status")?.Text("phase")
+                        is nameof(OperationPhase.Waiting)
+                            or nameof(OperationPhase.Running)
+                ),
+            live
+        );
 
     /// <summary>Returns the objects that name a resource, including invalid records and those of its predecessors.</summary>
     public static IEnumerable<KubeObject> ObjectsOf(KubeObject live, ObservedState observed)
@@ -57,4 +63,13 @@ public static class OperationIndex
         return successors[first].MaxBy(record => OperationKey.SequenceOf(record.Key))
             ?? records.GetValueOrDefault(first);
     }
+
+    private static IEnumerable<KafkaOperation> Read(IEnumerable<KubeObject> objects, KubeObject live) =>
+        objects
+            .Where(record => (record.Label(KafkaOperation.ResourceUidLabel) ?? live.Uid) == live.Uid)
+            .OrderBy(record => record.At("metadata")?.Text("creationTimestamp"), StringComparer.Ordinal)
+            .ThenBy(record => OperationKey.SequenceOf(record.Key))
+            .ThenBy(record => record.Key)
+            .Select(KafkaOperation.Read)
+            .OfType<KafkaOperation>();
 }

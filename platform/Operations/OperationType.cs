@@ -115,7 +115,7 @@ public class OperationType(string name)
 
     /// <summary>Returns the observed records of this type that a step must still advance, oldest first.</summary>
     public IEnumerable<KafkaOperation> UnfinishedOf(KubeObject live, ObservedState observed) =>
-        RecordsOf(live, observed).Where(record => !record.IsFinished);
+        OperationIndex.UnfinishedOf(live, observed).Where(record => record.Spec.Type == name);
 
     /// <summary>Returns the request of a state that a recreated resource does not continue.</summary>
     internal OperationRequest RequestOfState(KubeObject live, string target, string description) =>
