@@ -88,7 +88,6 @@ public static class FinalizeReadiness
                 .FirstOrDefault(),
             Observed<ImmutableSortedDictionary<string, FeatureLevels>>.Unknown unknown =>
                 $"broker {broker} to report its supported features: {unknown.Reason}",
-            _ => throw new System.Diagnostics.UnreachableException(),
         };
 
     /// <summary>

@@ -49,7 +49,6 @@ public static class RollingRestartDecision
             Observed<KafkaHealthView>.Unknown unknown => new RollingRestartAction.Wait(
                 $"Kafka to report whether {outdated[0].Pod.Name} can restart safely ({unknown.Reason})"
             ),
-            _ => throw new System.Diagnostics.UnreachableException(),
         };
     }
 
