@@ -143,37 +143,6 @@ spec:
                     minLength: 2
                     maxLength: 16
                     pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
-                  maxInstances:
-                    description: Not supported, and rejected if set. The number of consumer instances per pod is unlimited.
-                    type: integer
-                    format: int32
-                    minimum: 1
-                    maximum: 100000
-              cors:
-                description: Not supported, and rejected if set. The proxy allows cross-origin (CORS) requests from all origins, without cookies.
-                type: object
-                properties:
-                  allowCredentials:
-                    description: "If true, browsers can send cookies and passwords. Cannot be combined with the origin *."
-                    default: false
-                    type: boolean
-                  allowedMethods:
-                    description: Allowed HTTP methods. Defaults to GET, POST and DELETE.
-                    type: array
-                    items:
-                      type: string
-                    maxItems: 16
-                    x-kubernetes-list-type: atomic
-                  allowedOrigins:
-                    description: "Allowed origins, such as https://shop.example.com, or * for all origins."
-                    type: array
-                    items:
-                      type: string
-                    minItems: 1
-                    maxItems: 64
-                    x-kubernetes-list-type: atomic
-                required:
-                - allowedOrigins
               deletionProtection:
                 description: If true, the resource cannot be deleted.
                 default: false
@@ -271,25 +240,6 @@ spec:
                 description: Container image with a fixed tag or digest. Defaults to apache/kafka:<version> for a KafkaConnect, and otherwise to the Karapace image that the operator selects.
                 type: string
                 maxLength: 512
-              jvm:
-                description: JVM options of each pod. Supported only for a KafkaConnect.
-                type: object
-                properties:
-                  heap:
-                    description: Heap size (Xms and Xmx) as a Kubernetes quantity, for example 2Gi.
-                    anyOf:
-                    - type: integer
-                    - type: string
-                    maxLength: 32
-                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
-                    x-kubernetes-int-or-string: true
-                  options:
-                    description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults, and another garbage collector replaces G1. They cannot size the heap. For a password, mount a Secret and pass -XX:VMOptionsFile=PATH.
-                    type: array
-                    items:
-                      type: string
-                    maxItems: 64
-                    x-kubernetes-list-type: atomic
               maxRequestBytes:
                 description: Maximum HTTP request size in bytes, as a Kubernetes quantity such as 1Mi. Defaults to Karapace's own limit.
                 anyOf:

@@ -222,25 +222,6 @@ spec:
                 description: Container image with a fixed tag or digest. Defaults to apache/kafka:<version> for a KafkaConnect, and otherwise to the Karapace image that the operator selects.
                 type: string
                 maxLength: 512
-              jvm:
-                description: JVM options of each pod. Supported only for a KafkaConnect.
-                type: object
-                properties:
-                  heap:
-                    description: Heap size (Xms and Xmx) as a Kubernetes quantity, for example 2Gi.
-                    anyOf:
-                    - type: integer
-                    - type: string
-                    maxLength: 32
-                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
-                    x-kubernetes-int-or-string: true
-                  options:
-                    description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults, and another garbage collector replaces G1. They cannot size the heap. For a password, mount a Secret and pass -XX:VMOptionsFile=PATH.
-                    type: array
-                    items:
-                      type: string
-                    maxItems: 64
-                    x-kubernetes-list-type: atomic
               metrics:
                 description: Configures the Prometheus JMX exporter, which is disabled by default. Supported only for a KafkaConnect. Karapace serves /metrics on its own port.
                 type: object

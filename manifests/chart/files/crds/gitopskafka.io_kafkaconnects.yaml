@@ -220,7 +220,7 @@ spec:
                 type: string
                 maxLength: 512
               jvm:
-                description: JVM options of each pod. Supported only for a KafkaConnect.
+                description: JVM options of each pod.
                 type: object
                 properties:
                   heap:
