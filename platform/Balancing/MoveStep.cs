@@ -22,6 +22,9 @@ public closed record MoveStep
     /// </summary>
     private const int MaxConcurrentMoves = 100;
 
+    /// <summary>Why Kafka has not started or canceled the other reassignments that the step has tried.</summary>
+    public ImmutableArray<PartitionError> Errors { get; init; } = [];
+
     /// <param name="plan">The plan that was computed from the same view.</param>
     /// <param name="cancelFor">
     /// The request that the plan fulfills, to cancel the conflicting moves of an earlier one; null to cancel none.
@@ -57,9 +60,6 @@ public closed record MoveStep
     /// </param>
     public sealed record Begin(ImmutableArray<PartitionMove> Moves) : MoveStep
     {
-        /// <summary>Why the other moves of the batch have not started.</summary>
-        public ImmutableArray<PartitionError> Errors { get; private init; } = [];
-
         public Begin ExceptFailed(ImmutableArray<PartitionError> errors) =>
             new([.. Moves.ExceptBy(errors.Select(error => error.Partition), move => move.ToPartitionId())])
             {

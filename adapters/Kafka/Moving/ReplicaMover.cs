@@ -55,10 +55,10 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
     /// <summary>Takes the next step of the plan.</summary>
     /// <param name="view">The current placement, from which <paramref name="plan"/> was computed.</param>
     /// <param name="cancelFor">
-    /// Cancels the reassignments of an earlier request that conflict with this one. Set it only once, because a
-    /// reassignment that this plan needs can look like one of those.
+    /// Cancels the reassignments of an earlier request that conflict with this one. Set it only until they are
+    /// canceled, because a reassignment that this plan needs can look like one of those.
     /// </param>
-    /// <returns>The step that was taken. A batch has only the moves that have started.</returns>
+    /// <returns>The step that was taken. It has only the moves that Kafka has started or canceled.</returns>
     /// <exception cref="ServerApiException">
     /// A request to Kafka failed. Observe the placement again and retry.
     /// </exception>
@@ -74,8 +74,13 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
         switch (step)
         {
             case MoveStep.Cancel cancel:
-                await kafka.CancelReassignmentsAsync(cancel.Partitions, cancellationToken);
-                return step;
+                var errors = await kafka.CancelReassignmentsAsync(cancel.Partitions, cancellationToken);
+                var canceled = cancel.Partitions.RemoveRange(errors.Select(error => error.Partition));
+                if (!canceled.IsEmpty)
+                    return new MoveStep.Cancel(canceled) { Errors = errors };
+                // Kafka rejects a cancellation while only the new replicas are in sync, and continues to copy.
+                await ThrottleAsync(view, view.Reassignments, cancellationToken);
+                return new MoveStep.Wait(view.Reassignments) { Errors = errors };
             case MoveStep.Wait wait:
                 await ThrottleAsync(view, wait.Moving, cancellationToken);
                 return step;

@@ -67,7 +67,8 @@ internal sealed class PartitionReassigner(
         if (operation is not null && placement.Reassignments.IsEmpty && !plan.IsEmpty)
             await operation.StartAsync(cancellationToken);
         var cancelFor = run.Moves.HasCanceledMoves ? null : moves.Request;
-        switch (await run.Mover.TakeStepAsync(placement, plan, cancelFor, cancellationToken))
+        var step = await run.Mover.TakeStepAsync(placement, plan, cancelFor, cancellationToken);
+        switch (step)
         {
             case MoveStep.Finish:
                 run.Pausing.MovesBeganAt = null;
@@ -77,7 +78,7 @@ internal sealed class PartitionReassigner(
                     workTracker.Set(run.Request.Resource, new Work("all partitions are moved"));
                 return null;
             case MoveStep.Cancel cancel:
-                run.Moves.HasCanceledMoves = true;
+                run.Moves.HasCanceledMoves = cancel.Errors.IsEmpty;
                 run.CompletedSteps.Add($"cancel {Print.Count(cancel.Partitions.Length, "obsolete reassignment")}");
                 return new ClusterStepResult.Replan();
             case MoveStep.Begin { Moves.IsEmpty: true, Errors: [var error, ..] }:
@@ -91,10 +92,10 @@ internal sealed class PartitionReassigner(
                 var text = run.Moves.Describe(statistics, time);
                 if (reporter.IsReportDue(run))
                     workTracker.Set(run.Request.Resource, new Work(text));
-                return new ClusterStepResult.Wait(DescribeCopyWait(moves, placement, statistics))
-                {
-                    Progress = $"{statistics.Partitions} {statistics.Bytes}",
-                };
+                var reason = step.Errors is [var rejected, ..]
+                    ? $"Kafka to complete or cancel the reassignment of {rejected.Partition}: {rejected.Message}"
+                    : DescribeCopyWait(moves, placement, statistics);
+                return new ClusterStepResult.Wait(reason) { Progress = $"{statistics.Partitions} {statistics.Bytes}" };
         }
     }
 

@@ -111,6 +111,24 @@ public sealed class RebalanceTests
         });
 
     [Fact]
+    public void Cancellation_that_Kafka_rejects_is_retried_and_listed_only_when_it_succeeds() =>
+        Run(async platform =>
+        {
+            await platform.Orders.ReassignAsync(
+                [new PartitionPlacement(new PartitionId("orders.v1", 5), [1, 2, 0])],
+                default
+            );
+            await AnnotateAsync(platform, Cluster.Manifest.Key, MetadataKeys.Rebalance, "drain=0");
+            var kafka = new CancellationRejectingKafka(platform.Kafka, platform.Clock);
+
+            var outcome = Assert.IsType<Outcome.Applied>(await ApplyAsync(platform, kafka));
+
+            Assert.Equal(3, kafka.RejectionTimes.Count);
+            Assert.Single(outcome.Effects, effect => effect == "cancel 1 obsolete reassignment");
+            Assert.DoesNotContain(await GetReplicaBrokersAsync(platform), broker => broker == 0);
+        });
+
+    [Fact]
     public void Many_leader_changes_use_one_reassignment_and_several_progress_events() =>
         Run(async platform =>
         {

@@ -82,6 +82,32 @@ public sealed class ReplicaMoverTests
         Assert.Equal(["returns"], await GetThrottledTopicsAsync(kafka, mover, "returns"));
     }
 
+    [Fact]
+    public async Task Reassignment_that_Kafka_does_not_cancel_is_an_error_and_stays_throttled()
+    {
+        var kafka = new TopicAdminFake("orders.v1", "returns");
+        var (orders, returns) = (new PartitionId("orders.v1", 0), new PartitionId("returns", 0));
+
+        var first = Assert.IsType<MoveStep.Cancel>(await CancelAsync(orders, returns));
+        var second = Assert.IsType<MoveStep.Wait>(await CancelAsync(returns));
+
+        Assert.Equal(orders, Assert.Single(first.Partitions));
+        Assert.Equal(returns, Assert.Single(first.Errors).Partition);
+        Assert.Equal(returns, Assert.Single(second.Errors).Partition);
+        Assert.Equal(["returns"], kafka.ThrottledTopics);
+
+        Task<MoveStep> CancelAsync(params PartitionId[] moving)
+        {
+            var view = View with
+            {
+                Partitions = kafka.Placements,
+                Reassignments = [.. moving.Select(partition => new ReassignmentView(partition, [2, 1, 0], [2], [0]))],
+            };
+            var mover = new ReplicaMover(kafka, bytesPerSecond: 1_000_000);
+            return mover.TakeStepAsync(view, new MovePlan([], []), new BalanceRequest([2], []), default);
+        }
+    }
+
     /// <summary>
     /// Runs one step while the given topics are being reassigned, and returns the topics that have throttled replicas.
     /// </summary>
@@ -132,7 +158,8 @@ public sealed class ReplicaMoverTests
     }
 
     /// <summary>
-    /// A fake cluster whose topics have one partition each and whose brokers have no dynamic configuration.
+    /// A fake cluster whose topics have one partition each and whose brokers have no dynamic configuration. It cannot
+    /// cancel the reassignments of the topic <c>returns</c>.
     /// </summary>
     private sealed class TopicAdminFake(params string[] topicNames) : KafkaAdminStub
     {
@@ -153,6 +180,17 @@ public sealed class ReplicaMoverTests
 
         public IEnumerable<string> ThrottledTopics =>
             [.. _topics.Values.Where(topic => !topic.Config.IsEmpty).Select(topic => topic.Name)];
+
+        public override Task<ImmutableArray<PartitionError>> CancelReassignmentsAsync(
+            IReadOnlyCollection<PartitionId> partitions,
+            CancellationToken cancellationToken
+        ) =>
+            Task.FromResult(
+                partitions
+                    .Where(partition => partition.Topic == "returns")
+                    .Select(partition => new PartitionError(partition, 39, "it would require an unclean election"))
+                    .ToImmutableArray()
+            );
 
         public override Task<ClusterSettingsView> DescribeBrokerConfigsAsync(CancellationToken cancellationToken) =>
             Task.FromResult(
