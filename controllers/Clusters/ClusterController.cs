@@ -125,7 +125,7 @@ internal sealed class ClusterController(
             && Autoscaling.IsSuperseded(run.Desired, run.Observed)
         );
 
-    /// <summary>If no record can be stored, only the steps of requests wait.</summary>
+    /// <summary>If no record can be created, only the requests without one wait.</summary>
     /// <returns>Whether something was written.</returns>
     private async Task<bool> UpdateRecordsAsync(ClusterRun run, CancellationToken cancellationToken)
     {

@@ -144,11 +144,6 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     /// <summary>Why this pass could not update the records of the cluster; null if it could.</summary>
     public string? RecordFailure { get; set; }
 
-    /// <summary>What a request without a record waits for, as a phrase that follows "waiting for".</summary>
-    public string RecordWait =>
-        $"a KafkaOperation that records the request ({RecordFailure ?? "it was not created yet"}); "
-        + "check the roles and the quota for that kind";
-
     /// <summary>The waits that delay no later step, but only the end of the change.</summary>
     public IEnumerable<string> SideWaits => MinIsrWaitReason is null ? RepairWaits : [MinIsrWaitReason, .. RepairWaits];
 

@@ -34,8 +34,6 @@ internal sealed class VolumeGrowthStep(
         if (run.FindEffect<ClusterEffect.GrowVolumes>() is null)
             return new ClusterStepResult.Continue();
 
-        if (run.RecordFailure is not null)
-            run.RepairWaits.Add(run.RecordWait);
         foreach (var operation in operations.Find(run, ClusterRequest.Grow))
         {
             if (await AdvanceAsync(run, operation, cancellationToken) is not { } wait)

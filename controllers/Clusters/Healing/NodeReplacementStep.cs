@@ -39,9 +39,8 @@ internal sealed class NodeReplacementStep(
     {
         if (run.Live is not { } live || run.FindEffect<ClusterEffect.ReplaceNode>() is not { } effect)
             return new ClusterStepResult.Continue();
-        if (operations.Find(run, effect.Request).FirstOrDefault() is not { } operation)
-            return run.WaitAside(run.RecordWait);
 
+        var operation = operations.Find(run, effect.Request)[0];
         var node = NodeObjects
             .Of(ReadableClusters.Read(live), run.Observed)
             .FirstOrDefault(node => node.Id == effect.NodeId);

@@ -24,9 +24,8 @@ internal sealed class RemountStep(
     {
         if (run.Live is not { } live || run.FindEffect<ClusterEffect.RemountVolumes>() is not { } effect)
             return new ClusterStepResult.Continue();
-        if (operations.Find(run, effect.Request).FirstOrDefault() is not { } operation)
-            return run.WaitAside(run.RecordWait);
 
+        var operation = operations.Find(run, effect.Request)[0];
         var key = new ObjectKey(ResourceType.Pods, live.Key.Namespace, effect.Pod);
         if (run.Observed.Find(key) is not { IsTerminating: false } pod || pod.Uid != effect.PodUid)
         {

@@ -52,10 +52,8 @@ internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStor
     }
 
     /// <summary>Returns the operations of a type that a step may advance, in the order in which they run.</summary>
-    public IEnumerable<TrackedOperation> Find(ClusterRun run, OperationType type) =>
-        from record in type.PendingIn(run.Live, run.Observed)
-        where record.MissingApproval is null && (run.RecordFailure is null || record.IsRunning)
-        select Track(record);
+    public List<TrackedOperation> Find(ClusterRun run, OperationType type) =>
+        type.PendingIn(run.Live, run.Observed).ConvertAll(Track);
 
     public TrackedOperation Track(KafkaOperation record) => new(store, record);
 
@@ -67,10 +65,12 @@ internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStor
         CancellationToken cancellationToken
     )
     {
-        var operation = Find(run, FinalizationOperation.Instance)
-            .FirstOrDefault(one => one.Record.Spec.Target == target);
+        var operation = Find(run, FinalizationOperation.Instance).Find(one => one.Record.Spec.Target == target);
         if (operation is null)
-            return new ClusterStepResult.Wait(run.RecordWait);
+            return new ClusterStepResult.Wait(
+                $"a KafkaOperation that records the request ({run.RecordFailure ?? "it was not created yet"}); "
+                    + "check the roles and the quota for that kind"
+            );
         await operation.StartAsync(cancellationToken);
         return null;
     }
@@ -94,11 +94,13 @@ internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStor
         return true;
     }
 
+    /// <summary>The new records come last, because a quota rejects only those.</summary>
     private List<RecordUpdate> PlanDue(KubeObject live, ObservedState observed) =>
         [
             .. from type in ResourceKinds.Get(KafkaCluster.KindName).Operations
             from update in RecordPlanning.Plan(type, live, observed)
             where update.IsDueAt(store.Now)
+            orderby update.Record.Live is null
             select update,
         ];
 

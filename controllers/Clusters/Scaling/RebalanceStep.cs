@@ -24,15 +24,9 @@ internal sealed class RebalanceStep(
     {
         if (run.FindEffect<ClusterEffect.MovePartitions>() is not { Scaling: null or { Leaving.IsEmpty: true } } moves)
             return new ClusterStepResult.Continue();
-        var operation = moves.Scaling is null ? operations.Find(run, ClusterRequest.Rebalance).FirstOrDefault() : null;
-        // Without a request, the moves are only the last batch of a canceled rebalance.
-        if (
-            operation is null
-            && moves.Scaling is null
-            && ClusterRequest.Rebalance.PendingIn(run.Live, run.Observed).Count > 0
-        )
-            return new ClusterStepResult.Wait(run.RecordWait);
 
+        // Without a request, the moves are only the last batch of a canceled rebalance.
+        var operation = moves.Scaling is null ? operations.Find(run, ClusterRequest.Rebalance).FirstOrDefault() : null;
         try
         {
             var isMovingVolumes = moves.VolumePlans is not null && run.LogDirs.IsThrottled;

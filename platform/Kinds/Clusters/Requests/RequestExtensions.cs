@@ -15,8 +15,8 @@ public static class RequestExtensions
         public string Path => $"operation.{type.Name}";
 
         /// <summary>
-        /// Returns the records that a change must still advance, without those that a worker is about to end. The
-        /// running ones come first, and then the oldest.
+        /// Returns the records that a change must still advance, without those that lack an approval or that a worker
+        /// is about to end. The running ones come first, and then the oldest.
         /// </summary>
         public List<KafkaOperation> PendingIn(KubeObject? live, ObservedState observed) =>
             live is null
@@ -24,6 +24,7 @@ public static class RequestExtensions
                 :
                 [
                     .. type.UnfinishedOf(live, observed)
+                        .Where(record => record.MissingApproval is null)
                         .Where(record => RecordPlanning.Review(record, live, observed)?.Result is null)
                         .OrderBy(record => record.IsWaiting),
                 ];
