@@ -50,6 +50,26 @@ public sealed class RecordQuotaTests
             Assert.Equal(pod.Uid, cluster.Pod("brokers-0")?.Uid);
         });
 
+    [Fact]
+    public void Restart_without_a_record_is_reported_until_it_has_one() =>
+        Run(async cluster =>
+        {
+            var pod = cluster.Pod("brokers-0")!;
+            _isExceeded = true;
+            await RequestRestartAsync(cluster, "fix");
+            await cluster.WaitAsync(minutes: 1);
+
+            var condition = cluster.Live.FindCondition("RequestsHealthy");
+            Assert.Equal("RequestNotRecorded", condition?.Reason);
+            Assert.Contains("restart orders-brokers-0 because of fix", condition?.Message);
+            Assert.Equal(pod.Uid, cluster.Pod("brokers-0")?.Uid);
+
+            _isExceeded = false;
+            await cluster.WaitUntilAsync(() => cluster.Pod("brokers-0")?.Uid != pod.Uid);
+
+            Assert.Null(cluster.Live.FindCondition("RequestsHealthy"));
+        });
+
     private void Run(Func<OperatedCluster, Task> scenario) => OperatedCluster.Run(Spec, async cluster =>
         {
             cluster.Platform.DecoratePorts = (_, _, ports) =>

@@ -801,7 +801,7 @@ internal static class ReasonsPage
         [
             "RequestNotRecorded",
             "`RequestsHealthy=Unknown`",
-            "The annotation `rebalance` or `replace` has no KafkaOperation yet, so it has not started.",
+            "The annotation `rebalance`, `replace` or `restart-for` has no KafkaOperation yet, so it has not started.",
             "If it persists, check the worker's roles and the quota for that kind.",
         ],
         ["CertificatesValid", "`CertificatesHealthy=True`", "No certificate is overdue for renewal.", "None."],

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
@@ -27,22 +29,32 @@ public sealed record AnnotatedRequest(string Name, OperationRequest Request, Dat
         return WrittenAt == record.Spec.RequestedAt || WrittenAt <= record.Status.Since ? record : null;
     }
 
-    /// <summary>
-    /// Returns the condition that says why the annotation starts nothing; null if it needs no explanation.
-    /// </summary>
-    internal CheckResult? Check(ObservedState observed)
+    /// <summary>Reports the first annotation of a cluster or of its pods that starts nothing.</summary>
+    internal static ImmutableArray<CheckResult> Check(KubeObject live, ObservedState observed)
     {
         if (!observed.Objects.ContainsKey(ResourceType.KafkaOperations))
+            return [];
+
+        OperationType[] types = [ClusterRequest.Rebalance, ClusterRequest.Replace, PodRestartOperation.Instance];
+        var unrecorded =
+            from type in types
+            from record in type.UnstoredIn(live, observed)
+            select CheckResult.Unknown(
+                ConditionType,
+                "RequestNotRecorded",
+                $"the request to {record.Spec.Description} waits for its KafkaOperation; if this lasts, check the "
+                    + "roles and the quota for that kind"
+            );
+        var repeated = In(live).Select(request => request.CheckRepetition(observed)).OfType<CheckResult>();
+        return [.. repeated.Concat(unrecorded).Take(1)];
+    }
+
+    private CheckResult? CheckRepetition(ObservedState observed)
+    {
+        if (Request.FindRecordObject(observed) is not { } stored)
             return null;
 
         var subject = $"the value {Request.Id} of the annotation {Name}";
-        if (Request.FindRecordObject(observed) is not { } stored)
-        {
-            var wait =
-                $"{subject} waits for its KafkaOperation; if this lasts, check the roles and the quota for that kind";
-            return CheckResult.Unknown(ConditionType, "RequestNotRecorded", wait);
-        }
-
         var problem = KafkaOperation.Read(stored) switch
         {
             null => $"may have run, because {stored.Key} is not a valid record",

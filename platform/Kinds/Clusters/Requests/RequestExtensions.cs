@@ -28,6 +28,13 @@ public static class RequestExtensions
                         .Where(record => RecordPlanning.Review(record, live, observed)?.Result is null)
                         .OrderBy(record => record.IsWaiting),
                 ];
+
+        /// <summary>Returns the records that a worker has yet to create for the requests of a cluster.</summary>
+        public IEnumerable<KafkaOperation> UnstoredIn(KubeObject live, ObservedState observed) =>
+            RecordPlanning
+                .Plan(type, live, observed)
+                .Select(update => update.Record)
+                .Where(record => record.Live is null);
     }
 
     extension(KafkaOperation record)

@@ -64,7 +64,7 @@ public static class ClusterStatus
                     now
                 ),
                 .. Conditions.Next(previous, checks, ClusterChecks.Types, live.Generation, now),
-                .. Conditions.Next(previous, CheckRequests(live, observed), [], live.Generation, now),
+                .. Conditions.Next(previous, AnnotatedRequest.Check(live, observed), [], live.Generation, now),
             ],
             DesiredBrokers = cluster.BrokerCount(),
             ReadyBrokers = brokers.Ready,
@@ -186,10 +186,6 @@ public static class ClusterStatus
             && string.IsNullOrEmpty(cluster.Status?.ClusterId)
             && ClusterNodes.Of(cluster, observed).Roles[^1].Ready > 0;
     }
-
-    /// <summary>Reports the first annotation that starts nothing.</summary>
-    private static ImmutableArray<CheckResult> CheckRequests(KubeObject live, ObservedState observed) =>
-        [.. AnnotatedRequest.In(live).Select(request => request.Check(observed)).OfType<CheckResult>().Take(1)];
 
     private static NodeStatus StatusOfNode(ClusterNode node, IReadOnlyList<ObservedRelease>? releases) =>
         new()
