@@ -28,9 +28,13 @@ public sealed class PodRestartOperation : OperationType<PodRestartParameters>
 
     public static PodRestartOperation Instance { get; } = new();
 
-    /// <summary>Returns the reason with which the worker has marked a pod, or null if a user has set the value.</summary>
+    /// <summary>
+    /// Returns the reason with which the worker has marked a pod, or null if a user has set the value. The API server
+    /// records no owner for a patch of a pod whose <c>managedFields</c> were cleared, so any value is then a mark.
+    /// </summary>
     public static string? FindWorkerReason(KubeObject pod) =>
-        pod.Annotation(NodeAnnotations.RestartReason) is { } reason && FieldOwners.IsKeyAutomated(pod, AnnotationPath)
+        pod.Annotation(NodeAnnotations.RestartReason) is { } reason
+        && (FieldOwners.IsKeyAutomated(pod, AnnotationPath) || !ManagedFields.Of(pod).Any())
             ? reason
             : null;
 

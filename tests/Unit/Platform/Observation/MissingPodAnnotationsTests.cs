@@ -170,14 +170,26 @@ public sealed class MissingPodAnnotationsTests
             .HasInGit(cluster)
             .Has(cluster)
             .HasNodesOf(cluster)
-            .Annotate(
-                ResourceType.Pods,
-                "orders-brokers-1",
-                "gitopskafka.io/restart-for",
-                "the certificate it was started with"
-            );
+            .MarkForRestart("orders-brokers-1", "the certificate it was started with", manager: "kubectl-annotate");
 
         Assert.Empty(world.Plan().Changes);
+    }
+
+    /// <summary>The worker would otherwise never recognize its own mark, and set it again in each pass.</summary>
+    [Fact]
+    public void Restart_annotation_of_a_pod_without_managed_fields_needs_no_record()
+    {
+        var cluster = World.Cluster();
+        var world = new World()
+            .HasInGit(cluster)
+            .Has(cluster)
+            .HasNodesOf(cluster)
+            .Annotate(ResourceType.Pods, "orders-brokers-1", "gitopskafka.io/restart-for", "new controllers")
+            .Edit(key => key.Type == ResourceType.Pods, json => json["metadata"]!.AsObject().Remove("managedFields"));
+
+        var restart = Assert.Single(Assert.Single(world.Plan().Changes).Effects.OfType<ClusterEffect.RestartNodes>());
+
+        Assert.Equal("orders-brokers-1", Assert.Single(restart.Pods));
     }
 
     [Fact]

@@ -42,16 +42,16 @@ internal sealed partial class World
         return this;
     }
 
-    /// <summary>Marks a pod for a restart, as the worker does.</summary>
-    public World MarkForRestart(string pod, string reason) =>
+    /// <summary>Marks a pod for a restart, by default as the worker does.</summary>
+    public World MarkForRestart(string pod, string reason, string manager = "gitopskafka-worker") =>
         Annotate(ResourceType.Pods, pod, "gitopskafka.io/restart-for", reason)
             .Edit(
                 key => key.Type == ResourceType.Pods && key.Name == pod,
                 json =>
                     json["metadata"]!["managedFields"] = JsonNode.Parse(
-                        """
-                        [{"manager": "gitopskafka-worker", "operation": "Update",
-                          "fieldsV1": {"f:metadata": {"f:annotations": {"f:gitopskafka.io/restart-for": {}}}}}]
+                        $$"""
+                        [{"manager": "{{manager}}", "operation": "Update",
+                          "fieldsV1": {"f:metadata": {"f:annotations": {"f:gitopskafka.io/restart-for": {} } } } }]
                         """
                     )
             );
