@@ -15,7 +15,7 @@ namespace GitOpsKafka.Cli.Clusters;
 /// Sets the annotation of a <see cref="ClusterRequest"/> and follows its record. It never overwrites another request.
 /// </summary>
 internal sealed class ClusterRequester<TParameters>(IKubernetesApi api, ClusterRequest<TParameters> type)
-    where TParameters : class, IRequestParameters
+    where TParameters : class
 {
     /// <summary>The request that was set, or that the last <see cref="IsPendingAsync"/> has found.</summary>
     private PendingRequest? _followed;

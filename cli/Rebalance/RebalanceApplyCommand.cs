@@ -2,6 +2,7 @@ using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Clusters;
 using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
@@ -51,7 +52,7 @@ internal sealed class RebalanceApplyCommand(Command command, CliServices service
     {
         using var kubernetes = _kubernetes.Connect();
         var live = await _cluster.GetClusterAsync(kubernetes, cancellationToken);
-        var requester = new ClusterRequester<RebalanceRequest>(kubernetes.Api, ClusterRequest.Rebalance);
+        var requester = new ClusterRequester<BalanceRequest>(kubernetes.Api, ClusterRequest.Rebalance);
         var request = _options.ReadRequest();
         RebalanceOptions.CheckBrokers(request, [.. ResourceJson.Read<KafkaCluster>(live.Json).BrokerIds()]);
         var target = $"{request}";
@@ -84,7 +85,7 @@ internal sealed class RebalanceApplyCommand(Command command, CliServices service
 
     /// <exception cref="CommandException">The rebalance is not possible or was canceled.</exception>
     private static async Task<bool> IsCompleteAsync(
-        ClusterRequester<RebalanceRequest> requester,
+        ClusterRequester<BalanceRequest> requester,
         KubeObject live,
         CancellationToken cancellationToken
     )

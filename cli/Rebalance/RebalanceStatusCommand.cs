@@ -2,6 +2,7 @@ using System.CommandLine;
 using GitOpsKafka.Cli.Clusters;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Resources;
@@ -36,7 +37,7 @@ internal sealed class RebalanceStatusCommand(Command command, CliServices servic
     {
         using var kubernetes = _kubernetes.Connect();
         var live = await _cluster.GetClusterAsync(kubernetes, cancellationToken);
-        var requester = new ClusterRequester<RebalanceRequest>(kubernetes.Api, ClusterRequest.Rebalance);
+        var requester = new ClusterRequester<BalanceRequest>(kubernetes.Api, ClusterRequest.Rebalance);
         var request = (await requester.ListPendingAsync(live, cancellationToken)).FirstOrDefault()?.Target ?? "";
 
         var isInProgress = request.Length > 0 || ScalingRecord.Of(live) is not null;

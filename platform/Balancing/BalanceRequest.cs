@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
+using System.Text.Json.Serialization;
 
 namespace GitOpsKafka.Platform.Balancing;
 
@@ -14,12 +16,18 @@ namespace GitOpsKafka.Platform.Balancing;
 /// The brokers that receive their share of replicas (scale-out). Other brokers receive only replicas that must leave a
 /// drained broker.
 /// </param>
-public sealed record BalanceRequest(ImmutableSortedSet<int> Drain, ImmutableSortedSet<int> Fill)
+public sealed record BalanceRequest(
+    [property: Description("The IDs of the brokers that must hold no replicas afterward.")]
+        ImmutableSortedSet<int> Drain,
+    [property: Description("The IDs of the brokers that receive their share. If both lists are empty, all do.")]
+        ImmutableSortedSet<int> Fill
+)
 {
     private const string All = "all";
 
     public static BalanceRequest Rebalance { get; } = new([], []);
 
+    [JsonIgnore]
     public bool IsRebalance => Drain.IsEmpty && Fill.IsEmpty;
 
     /// <summary>Parses <c>all</c>, <c>drain=3</c>, <c>fill=4,5</c> or <c>drain=3;fill=4,5</c>.</summary>

@@ -45,7 +45,7 @@ internal static class SchemaReflection
                 BuildNode(value, null, parents),
                 Length(property)
             ),
-            _ when TypeArgument(type, typeof(IReadOnlyList<>), 0) is { } item => new SchemaNode.List(
+            _ when ItemType(type) is { } item => new SchemaNode.List(
                 BuildNode(item, null, parents),
                 KeyOf(item),
                 Length(property)
@@ -152,6 +152,9 @@ internal static class SchemaReflection
             : Fields(item)
                 .SingleOrDefault(field => field.AttributeProvider!.IsDefined(typeof(ListKeyAttribute), false))
                 ?.Name;
+
+    private static Type? ItemType(Type list) =>
+        TypeArgument(list, typeof(IReadOnlyList<>), 0) ?? TypeArgument(list, typeof(ImmutableSortedSet<>), 0);
 
     private static Type? TypeArgument(Type type, Type generic, int index) =>
         type.IsGenericType && type.GetGenericTypeDefinition() == generic ? type.GetGenericArguments()[index] : null;

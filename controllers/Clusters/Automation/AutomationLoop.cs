@@ -97,7 +97,7 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
         if (!cached.Objects.ContainsKey(ResourceType.KafkaOperations))
             return advice with { Obstacle = "the CRD and the roles for KafkaOperation" };
         var pending = advice.Request.PendingIn(live, item.Observed);
-        if (pending.Exists(record => record.Spec.Target == advice.Parameters.ToTarget()))
+        if (pending.Exists(record => record.Spec.Target == advice.Target))
             return null;
         var obstacle =
             pending is [var earlier, ..] && !RunsConcurrently
@@ -112,7 +112,7 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             .Request.RecordsOf(live, observed)
             .Any(record =>
                 record.IsCancelRequested
-                && (RunsConcurrently || record.Spec.Target == advice.Parameters.ToTarget())
+                && (RunsConcurrently || record.Spec.Target == advice.Target)
                 && record.Status.Phase != OperationPhase.Succeeded
                 && context.Time.GetUtcNow() - record.Status.UpdatedAt < CancellationPause
             )

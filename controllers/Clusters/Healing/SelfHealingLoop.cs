@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
@@ -105,7 +105,7 @@ internal sealed class SelfHealingLoop(AutomationContext context, FailureObserver
         var policy = cluster.Spec.SelfHealing!;
         return new Advice(
             ClusterRequest.Rebalance,
-            new RebalanceRequest { Fill = [broker.Id] },
+            new BalanceRequest([], [broker.Id]),
             $"fill {broker.Name}",
             $"{broker.Name} has returned after its drain",
             policy.Mode

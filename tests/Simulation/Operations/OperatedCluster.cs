@@ -110,10 +110,10 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
         );
 
     /// <summary>Stores the record of an automatic action, as an earlier worker could have left it.</summary>
-    public Task StoreRequestAsync(OperationType type, IRequestParameters parameters, object? state = null)
+    public Task StoreRequestAsync(OperationType type, object parameters, object? state = null)
     {
         var feature = type == ClusterRequest.Grow ? AutomationFeature.VolumeGrowth : AutomationFeature.SelfHealing;
-        var action = new Advice(type, parameters, parameters.Describe(), "of a test", AutomationMode.Apply);
+        var action = new Advice(type, parameters, $"{type.Name} {parameters}", "of a test", AutomationMode.Apply);
         var now = Platform.Environment.Clock.GetUtcNow();
         var record = action.Open(action.ToAction(feature, now), Live, ObservedState.Unknown)!.Record;
         if (state is not null)

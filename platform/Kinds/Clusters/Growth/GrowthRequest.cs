@@ -11,17 +11,13 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Growth;
 
 /// <summary>The request to expand PVCs. Immutable.</summary>
-public sealed record GrowthRequest : IRequestParameters
+public sealed record GrowthRequest
 {
     [Description("The new sizes, by the name of the PVC.")]
     public IReadOnlyDictionary<string, Quantity> Sizes { get; init; } = ImmutableDictionary<string, Quantity>.Empty;
 
-    public string ToTarget() =>
+    public override string ToString() =>
         string.Join(',', Sizes.Select(size => $"{size.Key}={size.Value}").Order(StringComparer.Ordinal));
-
-    public string Describe() =>
-        $"grow {string.Join(", ", Sizes.Take(3).Select(size => $"{size.Key} to {size.Value}"))}"
-        + (Sizes.Count > 3 ? $" and {Print.Count(Sizes.Count - 3, "other PVC")}" : "");
 
     /// <summary>Returns the names of the PVCs whose growth is requested.</summary>
     public static HashSet<string> PendingIn(KubeObject live, ObservedState observed) =>
@@ -33,8 +29,10 @@ public sealed record GrowthRequest : IRequestParameters
 
     public static Advice Advise(IReadOnlyDictionary<string, Quantity> sizes, string reason, AutomationMode mode)
     {
-        var request = new GrowthRequest { Sizes = sizes };
-        return new Advice(ClusterRequest.Grow, request, request.Describe(), reason, mode);
+        var action =
+            $"grow {string.Join(", ", sizes.Take(3).Select(size => $"{size.Key} to {size.Value}"))}"
+            + (sizes.Count > 3 ? $" and {Print.Count(sizes.Count - 3, "other PVC")}" : "");
+        return new Advice(ClusterRequest.Grow, new GrowthRequest { Sizes = sizes }, action, reason, mode);
     }
 
     /// <summary>A replaced node needs as much space as before, and it replicates faster than volumes grow.</summary>

@@ -79,7 +79,7 @@ public sealed class HealingDecision(
         var request = new BalanceRequest([failure.Node.Id], []);
         return new(
             ClusterRequest.Rebalance,
-            RebalanceRequest.Of(request),
+            request,
             $"drain {failure.Node.Name}",
             $"{failure.Node.Name} is down",
             Policy.Mode

@@ -6,7 +6,7 @@ using GitOpsKafka.Platform.Planning;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
 
 /// <summary>The request of self-healing to recreate a pod. Immutable.</summary>
-public sealed record RemountRequest : IRequestParameters
+public sealed record RemountRequest
 {
     [Description("The name of the pod.")]
     public string Pod { get; init; } = "";
@@ -14,9 +14,7 @@ public sealed record RemountRequest : IRequestParameters
     [Description("The UID of the pod, so that the operation never deletes a second pod.")]
     public string PodUid { get; init; } = "";
 
-    public string ToTarget() => $"{Pod}/{PodUid}";
-
-    public string Describe() => ClusterEffect.RemountVolumes.ActionFor(Pod);
+    public override string ToString() => $"{Pod}/{PodUid}";
 
     internal static IEnumerable<ClusterEffect.Repair> Plan(KubeObject live, ObservedState observed) =>
         from record in ClusterRequest.Remount.PendingIn(live, observed).Take(1)

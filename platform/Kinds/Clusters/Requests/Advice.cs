@@ -8,16 +8,13 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
 
 /// <summary>The next action that an automatic feature has found. Immutable.</summary>
 /// <param name="Request">One of the types of <see cref="ClusterRequest"/>.</param>
+/// <param name="Parameters">The parameters of that type.</param>
 /// <param name="Action">An imperative phrase, such as <c>replace orders-brokers-1</c>.</param>
 /// <param name="Reason">A phrase that follows "because".</param>
-public sealed record Advice(
-    OperationType Request,
-    IRequestParameters Parameters,
-    string Action,
-    string Reason,
-    AutomationMode Mode
-)
+public sealed record Advice(OperationType Request, object Parameters, string Action, string Reason, AutomationMode Mode)
 {
+    public string Target => $"{Parameters}";
+
     /// <summary>The configured delay that has not passed, as a phrase that follows "waiting for", or null.</summary>
     public string? Delay { get; init; }
 
@@ -51,7 +48,7 @@ public sealed record Advice(
     /// <returns>Null if an unfinished record has the same target.</returns>
     public RecordUpdate? Open(AutomaticAction action, KubeObject live, ObservedState observed)
     {
-        var request = Request.RequestOfState(live, Parameters.ToTarget(), Action) with { Parameters = Parameters };
+        var request = Request.RequestOfState(live, Target, Action) with { Parameters = Parameters };
         var origin = RequestOrigin.Automatic(Reason) with { Feature = action.Feature, RequestedAt = action.Since };
         return RecordPlanning.Open(request, request.FindRecordObject(observed), origin);
     }

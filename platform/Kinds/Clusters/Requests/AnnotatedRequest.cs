@@ -70,7 +70,7 @@ public sealed record AnnotatedRequest(string Name, OperationRequest Request, Dat
     }
 
     private static AnnotatedRequest? Find<TParameters>(ClusterRequest<TParameters> type, KubeObject live)
-        where TParameters : class, IRequestParameters =>
+        where TParameters : class =>
         type.FindAnnotated(live) is { } request
             ? new AnnotatedRequest(type.Annotation, request, FieldOwners.LastWriteTime(live, request.Path!))
             : null;

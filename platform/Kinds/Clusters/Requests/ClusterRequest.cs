@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
@@ -19,17 +18,21 @@ public static class ClusterRequest
 {
     private const string ReplaceAnnotation = MetadataKeys.Prefix + "replace";
 
-    public static ClusterRequest<RebalanceRequest> Rebalance { get; } =
-        new("rebalance", text => BalanceRequest.Parse(text) is { } moves ? RebalanceRequest.Of(moves) : null)
+    public static ClusterRequest<BalanceRequest> Rebalance { get; } =
+        new("rebalance")
         {
             Annotation = MetadataKeys.Rebalance,
+            ParseTarget = BalanceRequest.Parse,
+            Describe = ScalingText.DescribeStep,
         };
 
     /// <summary>The state is a <see cref="NodeReplacement"/>.</summary>
     public static ClusterRequest<ReplacementRequest> Replace { get; } =
-        new("replacement", text => NumberList.ParseOne(text) is { } id ? new ReplacementRequest { NodeId = id } : null)
+        new("replacement")
         {
             Annotation = ReplaceAnnotation,
+            ParseTarget = text => NumberList.ParseOne(text) is { } id ? new ReplacementRequest { NodeId = id } : null,
+            Describe = request => $"replace node {request.NodeId}",
         };
 
     /// <summary>Several of them can run at once.</summary>
@@ -40,19 +43,13 @@ public static class ClusterRequest
     public static ImmutableArray<OperationType> All { get; } = [Rebalance, Replace, Grow, Remount];
 }
 
-/// <summary>The type of one <see cref="ClusterRequest"/>. Immutable.</summary>
+/// <summary>The type of one <see cref="ClusterRequest"/>. Its target is its parameters as text. Immutable.</summary>
 public sealed class ClusterRequest<TParameters> : OperationType<TParameters>
-    where TParameters : class, IRequestParameters
+    where TParameters : class
 {
-    private readonly Func<string, TParameters?>? _parse;
-
-    /// <param name="parse">
-    /// Reads the value of the annotation without its suffix, or returns null if it is invalid.
-    /// </param>
-    internal ClusterRequest(string type, Func<string, TParameters?>? parse = null)
+    internal ClusterRequest(string type)
         : base(type)
     {
-        _parse = parse;
         IsCancelable = true;
         IsRemembered = true;
     }
@@ -60,9 +57,15 @@ public sealed class ClusterRequest<TParameters> : OperationType<TParameters>
     /// <summary>The annotation with which a user makes the request. Empty if only the worker makes it.</summary>
     public string Annotation { get; internal init; } = "";
 
+    /// <summary>Reads the value of the annotation without its suffix, or returns null if it is invalid.</summary>
+    internal Func<string, TParameters?> ParseTarget { get; init; } = _ => null;
+
+    /// <summary>Describes the request of the annotation in an imperative phrase.</summary>
+    internal Func<TParameters, string> Describe { get; init; } = _ => "";
+
     /// <summary>Reads a value of the annotation, such as <c>all</c> or <c>drain=3:ticket-17</c>.</summary>
     /// <returns>Null if the value is invalid.</returns>
-    public TParameters? Parse(string value) => _parse?.Invoke(value.Split(':')[0]);
+    public TParameters? Parse(string value) => ParseTarget(value.Split(':')[0]);
 
     /// <summary>
     /// Returns the request in the annotation, whose whole value is the ID; null if it has no valid one.
@@ -72,9 +75,9 @@ public sealed class ClusterRequest<TParameters> : OperationType<TParameters>
         if (live.Annotation(Annotation) is not { } value || Parse(value) is not { } parameters)
             return null;
         var cluster = ResourceKinds.ResourceOf(live.Key);
-        return new OperationRequest(this, cluster, cluster, parameters.ToTarget(), value)
+        return new OperationRequest(this, cluster, cluster, $"{parameters}", value)
         {
-            Description = parameters.Describe(),
+            Description = Describe(parameters),
             // The cluster ID can be lost with the status, and the UID does not survive a restore.
             Server = $"{cluster}",
             ResourceUid = live.Uid,

@@ -54,9 +54,7 @@ public static class RequestExtensions
 
         /// <summary>The moves of a rebalance; null for another type.</summary>
         public BalanceRequest? Moves =>
-            record.Spec.Type == ClusterRequest.Rebalance.Name
-                ? ClusterRequest.Rebalance.ParametersOf(record).ToMoves()
-                : null;
+            record.Spec.Type == ClusterRequest.Rebalance.Name ? ClusterRequest.Rebalance.ParametersOf(record) : null;
 
         /// <summary>The part of a change ID that distinguishes two records with the same target.</summary>
         internal string Occurrence => $"{record.Key.Name}/{record.Spec.RequestedAt?.ToUnixTimeSeconds()}";

@@ -73,13 +73,7 @@ public static class AutoRebalance
         return [.. improvable.Select(skew => Rebalance(skew.Measure, $"{skew} ({cost})", obstacle))];
 
         Advice Rebalance(string measure, string reason, string? waitingFor) =>
-            new(
-                ClusterRequest.Rebalance,
-                RebalanceRequest.Of(BalanceRequest.Rebalance),
-                $"rebalance the {measure}",
-                reason,
-                policy.Mode
-            )
+            new(ClusterRequest.Rebalance, BalanceRequest.Rebalance, $"rebalance the {measure}", reason, policy.Mode)
             {
                 Obstacle = waitingFor,
             };

@@ -1,6 +1,6 @@
 using GitOpsKafka.Controllers.Clusters.Scaling;
+using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Time.Testing;
 
@@ -39,7 +39,7 @@ public sealed class SkewTimerTests
             [
                 .. measures.Select(measure => new Advice(
                     ClusterRequest.Rebalance,
-                    new RebalanceRequest(),
+                    BalanceRequest.Rebalance,
                     measure,
                     "",
                     AutomationMode.Apply

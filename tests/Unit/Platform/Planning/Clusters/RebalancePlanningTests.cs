@@ -109,6 +109,16 @@ public sealed class RebalancePlanningTests
     }
 
     [Fact]
+    public void Record_has_only_the_brokers_as_its_parameters() =>
+        Assert.Equal(
+            """{"rebalance":{"drain":[0,2],"fill":[]}}""",
+            Assert
+                .Single(WithRequest("drain=2,0").Observed.OfType(ResourceType.KafkaOperations).Values)
+                .At("spec", "parameters")
+                ?.GetRawText()
+        );
+
+    [Fact]
     public void Annotation_without_a_record_plans_nothing() =>
         Assert.True(WithRequest("all").RemoveWhere(key => key.Type == ResourceType.KafkaOperations).Plan().IsEmpty);
 
