@@ -17,30 +17,20 @@ namespace GitOpsKafka.Cli.Clusters;
 internal sealed class ClusterRequester<TParameters>(IKubernetesApi api, ClusterRequest<TParameters> type)
     where TParameters : class
 {
-    /// <summary>The request that was set, or that the last <see cref="IsPendingAsync"/> has found.</summary>
-    private PendingRequest? _followed;
+    /// <summary>The record of the request that was set, or that <see cref="IsPendingAsync"/> has found.</summary>
+    private KafkaOperation? _followed;
 
     /// <summary>An automatic request has no annotation.</summary>
     public string CancelCommand(KubeObject live) =>
-        _followed is { Id: "", Record.Key: var key }
+        _followed is { Spec.Request: "", Key: var key }
             ? $"gitopskafka operations cancel {key.Name} -n {key.Namespace}"
             : $"kubectl annotate kafkacluster {live.Key.Name} -n {live.Key.Namespace} {type.Annotation}-";
 
-    /// <summary>Returns the requests that a worker must still perform, in the order in which they run.</summary>
-    public async Task<List<PendingRequest>> ListPendingAsync(KubeObject live, CancellationToken cancellationToken)
+    /// <summary>Returns the records that a worker must still create or advance, in the order of their runs.</summary>
+    public async Task<List<KafkaOperation>> ListPendingAsync(KubeObject live, CancellationToken cancellationToken)
     {
         var observed = await ObserveAsync(live, cancellationToken);
-        var pending = type.PendingIn(live, observed)
-            .ConvertAll(record => new PendingRequest(record.Spec.Target, record.Spec.Request, record));
-        if (
-            type.FindAnnotated(live) is { } request
-            && (
-                request.FindRecordObject(observed) is null
-                || request.FindRecord(observed)?.Status.Phase == OperationPhase.Withdrawn
-            )
-        )
-            pending.Add(new PendingRequest(request.Target, request.Id, Record: null));
-        return pending;
+        return [.. type.PendingIn(live, observed), .. type.UnstoredIn(live, observed)];
     }
 
     /// <summary>Returns whether the cluster already has a request for this target.</summary>
@@ -48,30 +38,27 @@ internal sealed class ClusterRequester<TParameters>(IKubernetesApi api, ClusterR
     public async Task<bool> IsPendingAsync(KubeObject live, string target, CancellationToken cancellationToken)
     {
         var pending = await ListPendingAsync(live, cancellationToken);
-        _followed = pending.Find(request => request.Target == target) ?? pending.FirstOrDefault();
-        if (_followed is null || _followed.Target == target)
+        _followed = pending.Find(record => record.Spec.Target == target) ?? pending.FirstOrDefault();
+        if (_followed is null || _followed.Spec.Target == target)
             return _followed is not null;
 
         throw new CommandException(
-            $"another {type.Name} ({_followed.Target}) is already requested; wait for it to finish, or cancel it with: {CancelCommand(live)}"
+            $"another {type.Name} ({_followed.Spec.Target}) is already requested; wait for it to finish, or cancel it with: {CancelCommand(live)}"
         );
     }
 
-    /// <summary>Returns the result of the request of <see cref="SetAsync"/>, or null while it has none.</summary>
+    /// <summary>Returns the result of the request that was set or found, or null while it has none.</summary>
     /// <exception cref="CommandException">The annotation is gone, and no record has the result.</exception>
     public async Task<OperationResult?> FindResultAsync(KubeObject live, CancellationToken cancellationToken)
     {
-        var observed = await ObserveAsync(live, cancellationToken);
-        var (target, id, _) = _followed!;
-        var record = type.RecordsOf(live, observed)
-            .LastOrDefault(one => one.Spec.Target == target && one.Spec.Request == id);
-        if (record is { IsFinished: false })
-            return RecordPlanning.Review(record, live, observed)?.Result;
-        // A worker has yet to create the record, or the next one for a value that was withdrawn before.
-        if (live.Annotation(type.Annotation) == id && record is null or { Status.Phase: OperationPhase.Withdrawn })
-            return null;
-        return record is not null
-            ? new OperationResult(record.Status.Phase, record.Status.Message)
+        var (observed, followed) = (await ObserveAsync(live, cancellationToken), _followed!);
+        if (type.RecordsOf(live, observed).FirstOrDefault(one => one.Key == followed.Key) is { } record)
+            return record.IsFinished
+                ? new OperationResult(record.Status.Phase, record.Status.Message)
+                : RecordPlanning.Review(record, live, observed)?.Result;
+        // A worker has yet to create the record.
+        return live.Annotation(type.Annotation) == followed.Spec.Request
+            ? null
             : throw new CommandException(
                 $"the {type.Name} annotation was removed: the {type.Name} was canceled, or you may not read the "
                     + "KafkaOperation with its result"
@@ -97,12 +84,12 @@ internal sealed class ClusterRequester<TParameters>(IKubernetesApi api, ClusterR
                 CultureInfo.InvariantCulture,
                 $"{target}:{now:yyyyMMdd-HHmmss}-{live.ResourceVersion}"
             );
-            _followed = new PendingRequest(target, value, Record: null);
+            // Another user can make a request while this one reads the prompt.
+            var patch = Preconditions.Require(live.ToAnnotationPatch(type.Annotation, value), live);
+            _followed = type.UnstoredIn(patch, ObservedState.Unknown).Single();
 
             try
             {
-                // Another user can make a request while this one reads the prompt.
-                var patch = Preconditions.Require(live.ToAnnotationPatch(type.Annotation, value), live);
                 return await api.ApplyAsync(patch, ApplyOptions.CliPatch, cancellationToken);
             }
             catch (KubernetesApiException failure) when (failure.IsConflict)
@@ -139,8 +126,3 @@ internal sealed class ClusterRequester<TParameters>(IKubernetesApi api, ClusterR
         }
     }
 }
-
-/// <summary>A request that a worker must still perform. Immutable.</summary>
-/// <param name="Id">The value of the annotation; empty for an automatic action.</param>
-/// <param name="Record">Null until a worker has created it, or if the user may not read it.</param>
-internal sealed record PendingRequest(string Target, string Id, KafkaOperation? Record);

@@ -121,9 +121,9 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
     private async Task<bool> IsCompleteAsync(KubeObject live, NodeObjects old, CancellationToken cancellationToken)
     {
         var requests = await _requester.ListPendingAsync(live, cancellationToken);
-        if (requests.Find(request => request.Target == $"{old.Id}") is { } pending)
+        if (requests.Find(request => request.Spec.Target == $"{old.Id}") is { } pending)
         {
-            _record = NodeReplacement.RecordedIn(pending.Record);
+            _record = NodeReplacement.RecordedIn(pending);
             return false;
         }
 

@@ -56,14 +56,13 @@ internal sealed class RebalanceApplyCommand(Command command, CliServices service
         var request = _options.ReadRequest();
         RebalanceOptions.CheckBrokers(request, [.. ResourceJson.Read<KafkaCluster>(live.Json).BrokerIds()]);
         var target = $"{request}";
-        if (
-            !await requester.IsPendingAsync(live, target, cancellationToken)
-            && !_yes.Value
-            && !await ConfirmAsync(cancellationToken)
-        )
-            return ExitCode.Findings;
+        if (!await requester.IsPendingAsync(live, target, cancellationToken))
+        {
+            if (!_yes.Value && !await ConfirmAsync(cancellationToken))
+                return ExitCode.Findings;
+            live = await requester.SetAsync(live, target, services.Time.GetUtcNow(), cancellationToken);
+        }
 
-        live = await requester.SetAsync(live, target, services.Time.GetUtcNow(), cancellationToken);
         try
         {
             var watcher = new ClusterWatcher(services, kubernetes.Api, updated =>

@@ -38,7 +38,7 @@ internal sealed class RebalanceStatusCommand(Command command, CliServices servic
         using var kubernetes = _kubernetes.Connect();
         var live = await _cluster.GetClusterAsync(kubernetes, cancellationToken);
         var requester = new ClusterRequester<BalanceRequest>(kubernetes.Api, ClusterRequest.Rebalance);
-        var request = (await requester.ListPendingAsync(live, cancellationToken)).FirstOrDefault()?.Target ?? "";
+        var request = (await requester.ListPendingAsync(live, cancellationToken)).FirstOrDefault()?.Spec.Target ?? "";
 
         var isInProgress = request.Length > 0 || ScalingRecord.Of(live) is not null;
         var state = ResourceState.Of(live);

@@ -21,8 +21,8 @@ public sealed record NodeReplacement(
 )
 {
     /// <summary>Returns the replacement that is about to delete something or has done so, or null.</summary>
-    public static NodeReplacement? RecordedIn(KafkaOperation? record) =>
-        record?.Status.ReadState<NodeReplacement>() is { Pvcs: not null } begun ? begun : null;
+    public static NodeReplacement? RecordedIn(KafkaOperation record) =>
+        record.Status.ReadState<NodeReplacement>() is { Pvcs: not null } begun ? begun : null;
 
     /// <summary>
     /// Returns whether the node has received all its PVCs after a request. Another operation has then replaced it, such
