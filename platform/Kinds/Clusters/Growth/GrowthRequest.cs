@@ -67,9 +67,4 @@ public sealed record GrowthRequest
             );
         return new ClusterEffect.GrowVolumes(sizes) { Reason = record.Action?.Reason };
     }
-
-    internal static IEnumerable<ClusterEffect.Repair> Plan(KubeObject live, ObservedState observed) =>
-        from record in ClusterRequest.Grow.PendingIn(live, observed)
-        where ReadableClusters.Contains(live)
-        select EffectOf(record, live, observed);
 }

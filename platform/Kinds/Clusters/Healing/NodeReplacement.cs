@@ -63,16 +63,10 @@ public sealed record NodeReplacement(
             )
         );
 
-    internal static IEnumerable<ClusterEffect.Repair> Plan(KubeObject live, ObservedState observed)
+    internal static ClusterEffect.ReplaceNode EffectOf(KafkaOperation record, KubeObject live, ObservedState observed)
     {
-        if (
-            ClusterRequest.Replace.PendingIn(live, observed) is not [var record, ..]
-            || !ReadableClusters.Contains(live)
-        )
-            yield break;
-
         var id = ClusterRequest.Replace.ParametersOf(record).NodeId;
         var node = NodeObjects.Of(ReadableClusters.Read(live), observed).FirstOrDefault(node => node.Id == id);
-        yield return new ClusterEffect.ReplaceNode(id, node?.Name) { Reason = record.Action?.Reason };
+        return new ClusterEffect.ReplaceNode(id, node?.Name) { Reason = record.Action?.Reason };
     }
 }

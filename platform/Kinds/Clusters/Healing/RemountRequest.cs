@@ -1,7 +1,6 @@
 using System.ComponentModel;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Operations;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
 
@@ -16,9 +15,9 @@ public sealed record RemountRequest
 
     public override string ToString() => $"{Pod}/{PodUid}";
 
-    internal static IEnumerable<ClusterEffect.Repair> Plan(KubeObject live, ObservedState observed) =>
-        from record in ClusterRequest.Remount.PendingIn(live, observed).Take(1)
-        where ReadableClusters.Contains(live)
-        let request = ClusterRequest.Remount.ParametersOf(record)
-        select new ClusterEffect.RemountVolumes(request.Pod, request.PodUid) { Reason = record.Action?.Reason };
+    internal static ClusterEffect.RemountVolumes EffectOf(KafkaOperation record)
+    {
+        var request = ClusterRequest.Remount.ParametersOf(record);
+        return new(request.Pod, request.PodUid) { Reason = record.Action?.Reason };
+    }
 }

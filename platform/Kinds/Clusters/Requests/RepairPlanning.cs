@@ -14,13 +14,15 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
 internal static class RepairPlanning
 {
     public static ImmutableArray<ClusterEffect.Repair> EffectsOf(KubeObject? live, ObservedState observed) =>
-        live is null
+        live is null || !ReadableClusters.Contains(live)
             ? []
             :
             [
-                .. NodeReplacement.Plan(live, observed),
-                .. GrowthRequest.Plan(live, observed),
-                .. RemountRequest.Plan(live, observed),
+                .. from record in ClusterRequest.Replace.PendingIn(live, observed).Take(1)
+                select NodeReplacement.EffectOf(record, live, observed),
+                .. from record in ClusterRequest.Grow.PendingIn(live, observed)
+                select GrowthRequest.EffectOf(record, live, observed),
+                .. ClusterRequest.Remount.PendingIn(live, observed).Take(1).Select(RemountRequest.EffectOf),
             ];
 
     /// <summary>Returns a change that consists only of the repairs, or null if there are none.</summary>
