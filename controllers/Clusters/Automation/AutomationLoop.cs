@@ -48,16 +48,16 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             advice = await FindNextAsync(item, cached, cancellationToken);
         }
 
-        var action = advice?.ToAction(feature, context.Time.GetUtcNow());
         if (advice is not { State: ActionState.Requested })
         {
+            var action = advice?.ToAction(feature, context.Time.GetUtcNow());
             context.Statuses.Update(item.Live, status => status.WithNext(feature, action));
             return LoopResult.Done;
         }
 
         var requested = await context.Operations.RequestAsync(
             advice,
-            action!,
+            feature,
             item.Live,
             item.Observed,
             cancellationToken

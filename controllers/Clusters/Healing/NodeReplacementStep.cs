@@ -31,8 +31,7 @@ internal sealed class NodeReplacementStep(
     VolumeRetainer volumes,
     ReplacementThrottle throttle,
     ClusterOperations operations,
-    OutcomeReporter reporter,
-    TimeProvider time
+    OutcomeReporter reporter
 ) : IClusterStep
 {
     public async Task<ClusterStepResult> ExecuteAsync(ClusterRun run, CancellationToken cancellationToken)
@@ -173,12 +172,12 @@ internal sealed class NodeReplacementStep(
         await DeletePvcsAsync();
         if (!record.OldPvcsOf(node).Any() && node.Pod is not { IsTerminating: true })
         {
-            if (GrowthRequest.AfterReplacement(live, record, observed) is { } growth)
-            {
-                var action = growth.ToAction(AutomationFeature.VolumeGrowth, time.GetUtcNow());
-                if (await operations.RequestAsync(growth, action, live, observed, cancellationToken) is not null)
-                    return new ClusterStepResult.Replan();
-            }
+            const AutomationFeature Feature = AutomationFeature.VolumeGrowth;
+            if (
+                GrowthRequest.AfterReplacement(live, record, observed) is { } growth
+                && await operations.RequestAsync(growth, Feature, live, observed, cancellationToken) is not null
+            )
+                return new ClusterStepResult.Replan();
 
             run.RecordOnce(EffectOf(run));
             await operation.CompleteAsync(cancellationToken);

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
@@ -39,13 +38,13 @@ internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStor
     /// <returns>Null if an unfinished record has the same target.</returns>
     public async Task<KafkaOperation?> RequestAsync(
         Advice advice,
-        AutomaticAction action,
+        AutomationFeature feature,
         KubeObject live,
         ObservedState observed,
         CancellationToken cancellationToken
     )
     {
-        if (advice.Open(action, live, observed) is not { } update)
+        if (advice.Open(feature, store.Now, live, observed) is not { } update)
             return null;
         await Track(update.Record).ApplyAsync(update, cancellationToken);
         return update.Record;
@@ -117,28 +116,17 @@ internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStor
             if (request.FindCompleted(observed) is not { } record)
                 continue;
 
+            var removal = Preconditions.Require(live.ToAnnotationPatch(request.Name, value: null), live);
             // Times have whole seconds, so a value that is set again in the second of its result would look like the
             // first.
             if (record.Status.Since == store.Now)
-            {
                 await Task.Delay(
                     TimeSpan.FromMilliseconds(1000 - time.GetUtcNow().Millisecond),
                     time,
                     cancellationToken
                 );
-                return true;
-            }
-
-            var metadata = new JsonObject
-            {
-                ["resourceVersion"] = live.ResourceVersion,
-                ["annotations"] = new JsonObject { [request.Name] = null },
-            };
-            await kubernetes.ApplyAsync(
-                live.ToApplyPatch("metadata", metadata),
-                ApplyOptions.WorkerPatch,
-                cancellationToken
-            );
+            else
+                await kubernetes.ApplyAsync(removal, ApplyOptions.WorkerPatch, cancellationToken);
             return true;
         }
 

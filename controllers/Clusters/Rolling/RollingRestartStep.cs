@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Nodes;
-using GitOpsKafka.Controllers.Operations;
+using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -10,6 +10,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Controllers.Clusters.Rolling;
@@ -25,7 +26,7 @@ internal sealed class RollingRestartStep(
     CatchUpReporter catchUpReporter,
     PauseGate pauses,
     IRestartGate passwords,
-    OperationRecorder records,
+    ClusterOperations operations,
     TimeProvider time
 ) : IClusterStep
 {
@@ -90,7 +91,9 @@ internal sealed class RollingRestartStep(
             DecidedAt = decidedAt,
             BeforeAsync = async () =>
             {
-                await StartRequestsAsync(pods, cancellationToken);
+                // The cancellation of a user's request causes a conflict, and so a new plan.
+                foreach (var record in pods.Select(pod => pod.RestartRecord).OfType<KafkaOperation>())
+                    await operations.Track(record).StartAsync(cancellationToken);
                 await ReportRestartsAsync(run, restart, pods, cancellationToken);
             },
             OnDeleted = pod =>
@@ -149,16 +152,6 @@ internal sealed class RollingRestartStep(
     {
         var observed = await observer.ObserveHealthAsync(run.Cluster, run.Observed, cancellationToken);
         return run.CatchUp.LimitCanaryWait(observed, run.ProgressTimeout / 2, time);
-    }
-
-    /// <summary>Marks the requests of users as running. A cancellation causes a conflict, and so a new plan.</summary>
-    private async Task StartRequestsAsync(ImmutableArray<PodView> pods, CancellationToken cancellationToken)
-    {
-        foreach (var pod in pods)
-        {
-            if (pod.RestartRecord is { IsWaiting: true } record)
-                await records.Track(record).MarkRunningAsync(state: null, cancellationToken);
-        }
     }
 
     /// <summary>

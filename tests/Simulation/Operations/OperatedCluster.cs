@@ -115,7 +115,7 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
         var feature = type == ClusterRequest.Grow ? AutomationFeature.VolumeGrowth : AutomationFeature.SelfHealing;
         var action = new Advice(type, parameters, $"{type.Name} {parameters}", "of a test", AutomationMode.Apply);
         var now = Platform.Environment.Clock.GetUtcNow();
-        var record = action.Open(action.ToAction(feature, now), Live, ObservedState.Unknown)!.Record;
+        var record = action.Open(feature, action.ToAction(feature, now).Since, Live, ObservedState.Unknown)!.Record;
         if (state is not null)
             record = record with { Status = record.Status.WithState(state) with { Phase = OperationPhase.Running } };
         return Kubernetes.ApplyAsync(record.ToObject(), new ApplyOptions(MetadataKeys.FieldManager), default);

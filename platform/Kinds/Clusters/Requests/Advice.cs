@@ -45,11 +45,12 @@ public sealed record Advice(OperationType Request, object Parameters, string Act
     /// Returns the write that creates the record of the action. Its name follows from the observed records, so it fails
     /// if another worker has requested the same action since that observation.
     /// </summary>
+    /// <param name="now">The time in whole seconds.</param>
     /// <returns>Null if an unfinished record has the same target.</returns>
-    public RecordUpdate? Open(AutomaticAction action, KubeObject live, ObservedState observed)
+    public RecordUpdate? Open(AutomationFeature feature, DateTimeOffset now, KubeObject live, ObservedState observed)
     {
         var request = Request.RequestOfState(live, Target, Action) with { Parameters = Parameters };
-        var origin = RequestOrigin.Automatic(Reason) with { Feature = action.Feature, RequestedAt = action.Since };
+        var origin = RequestOrigin.Automatic(Reason) with { Feature = feature, RequestedAt = now };
         return RecordPlanning.Open(request, request.FindRecordObject(observed), origin);
     }
 
