@@ -17,7 +17,6 @@ internal static class MigrationServices
     public static IServiceCollection AddMigrations(this IServiceCollection services) =>
         services
             .AddLoop<AcceptanceLoop>()
-            .AddLoop<CaRotationRecordLoop>()
             .AddLoop<ClusterRecordLoop>()
             .AddLoop<UserHistoryLoop>()
             .AddLoop<RemovalRecordLoop>()
