@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Migrations;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Compatibility;
 
@@ -95,6 +96,22 @@ public sealed class UpgradeCheckTests : InstallTestBase
         );
 
         Assert.Equal(mustFinish, UpgradeCheck.Find([cluster]).Count == 1);
+    }
+
+    [Theory]
+    [InlineData("false", """{"value": "drain=1"}""", false)]
+    [InlineData("true", """{"value": "drain=1"}""", true)]
+    [InlineData("false", """{"value": "drain=1", "result": {"phase": "Succeeded"}}""", true)]
+    public void Rebalance_must_finish_if_it_is_canceled_or_has_its_result(string cancel, string state, bool mustFinish)
+    {
+        var record = new Release("523cb95e")
+            .ReadOperation("requested-drain")
+            .Single(live => live.Key.Type == ResourceType.KafkaOperations)
+            .ToNode();
+        record["metadata"]!["annotations"] = new JsonObject { [KafkaOperation.CancelAnnotation] = cancel };
+        record["status"]!["state"] = state;
+
+        Assert.Equal(mustFinish, UpgradeCheck.Find([KubeObject.Of(ResourceType.KafkaOperations, record)]).Count == 1);
     }
 
     private static bool IsResource(KubeObject live) => live.Key.Type.Group == ResourceKinds.Group;
