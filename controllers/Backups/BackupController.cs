@@ -106,7 +106,7 @@ internal sealed class BackupController<T>(
 
         var change = run.Plan(observed);
         if (change?.Blocked is { } blocked)
-            return new StepResult.Failed(blocked);
+            return new Outcome.Failed(blocked);
         if (change?.Effects is [ShortenRetention shortening])
         {
             // The reconciler requests this effect only with its approval.

@@ -89,14 +89,14 @@ internal sealed class ClusterController(
             return new StepResult.Replan();
         run.IsFinalizing &= snapshot.FindEffect<ClusterEffect.Finalize>() is not null;
         if (IsSuperseded(run) && run.CanBeSuperseded)
-            return new StepResult.Done(new Outcome.Superseded(0));
+            return new Outcome.Superseded(0);
         if (IsRepairComplete(run))
             return run.Complete(snapshot.Observed);
 
         // A blocked rebalance counts as retried. After its annotation is removed, no further change is requested that
         // could clear the failure.
         if (snapshot.Change is { Blocked: { } blocked } change)
-            return new StepResult.Failed(
+            return new Outcome.Failed(
                 blocked,
                 isRetried: blocked.Code == TerminatingResources.Code
                     || change.Effects is [ClusterEffect.MovePartitions { Scaling: null }]

@@ -209,9 +209,9 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     public override StepResult Complete(ObservedState observed)
     {
         if (IsRequestCanceled(observed))
-            return new StepResult.Done(new Outcome.Superseded(0) { IsCanceled = true });
+            return new Outcome.Superseded(0) { IsCanceled = true };
         return CompletedSteps.Count == 0 && FinalizePlanning.IsDone(Request.Deltas, observed.Find(Resource.Key))
-            ? new StepResult.Done(new Outcome.Applied([], IsResumed: true))
+            ? new Outcome.Applied([], IsResumed: true)
             : base.Complete(observed);
     }
 

@@ -44,7 +44,7 @@ internal sealed class ConnectController(
         );
         observed = await images.AddToAsync(observed, cancellationToken);
         if (UnmanagedResources.IsSuperseded(run.Desired, observed))
-            return new StepResult.Done(new Outcome.Superseded(0));
+            return new Outcome.Superseded(0);
         var change = run.Plan(observed);
         // The request comes from an outdated view, and its failure would make running workers look stalled.
         if (
@@ -52,9 +52,9 @@ internal sealed class ConnectController(
             && run.Request.Operation == ChangeOperation.Create
             && observed.Find(run.Desired.Manifest.Key)?.Annotation(MetadataKeys.DesiredHash) != run.Desired.Hash
         )
-            return new StepResult.Done(new Outcome.Superseded(0));
+            return new Outcome.Superseded(0);
         if (change?.Blocked is { } blocked)
-            return new StepResult.Failed(blocked, isRetried: blocked.Code == TerminatingResources.Code);
+            return new Outcome.Failed(blocked, isRetried: blocked.Code == TerminatingResources.Code);
         var live = observed.Find(run.Desired.Manifest.Key);
         var writes = (change?.Effects ?? []).OfType<Effect.ApplyObject>().ToList();
         if (writes.Count > 0)

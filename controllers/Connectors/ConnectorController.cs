@@ -82,7 +82,7 @@ internal sealed class ConnectorController(
         if (change?.Blocked is { } blocked)
         {
             await ReportAsync(run, new Health.Stalled(blocked.Code, blocked.Explanation), cancellationToken);
-            return new StepResult.Failed(blocked);
+            return new Outcome.Failed(blocked);
         }
 
         if (ServerPolicy.Of(connector.ConnectKey, observed).IsReadOnly)
@@ -106,7 +106,7 @@ internal sealed class ConnectorController(
         )
         {
             await ReportAsync(run, new Health.Stalled(unapproved.Code, unapproved.Explanation), cancellationToken);
-            return new StepResult.Failed(unapproved);
+            return new Outcome.Failed(unapproved);
         }
 
         var record = OffsetRequests.FindRecord(connector, observed);

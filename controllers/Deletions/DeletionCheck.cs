@@ -31,7 +31,7 @@ internal sealed class DeletionCheck(
 
     private static readonly TimeSpan SuccessorTimeout = TimeSpan.FromSeconds(30);
 
-    private static readonly StepResult Superseded = new StepResult.Done(new Outcome.Superseded(0));
+    private static readonly StepResult Superseded = new Outcome.Superseded(0);
 
     private DateTimeOffset? _startedAt;
 
@@ -93,15 +93,15 @@ internal sealed class DeletionCheck(
         // The change id derives from the UID, so an object that was recreated under the same name is not deleted.
         var change = Planner.PlanDelete(request.Resource, request.Cause.ActiveCommit, run.Resource.ToObservedState());
         if (live is null || change is null)
-            return new StepResult.Done(new Outcome.Unchanged());
+            return new Outcome.Unchanged();
         var handover = ConfirmedDeletions.IsAwaited(live)
             ? Handovers.Of(change, ConfirmedDeletions.Successor)
             : Handovers.Of(change);
         change = Array.Find([handover, ClusterReleases.Of(change)], other => other.Id == request.ChangeId) ?? change;
         if (change.Id != request.ChangeId)
-            return new StepResult.Done(new Outcome.Unchanged());
+            return new Outcome.Unchanged();
         if (change.Blocked is { } blocked)
-            return new StepResult.Failed(blocked);
+            return new Outcome.Failed(blocked);
         if (run.IsSuperseded)
             return Superseded;
 
@@ -153,11 +153,7 @@ internal sealed class DeletionCheck(
         {
             null => null,
             { Blocker: Blocker.NewerChange } => Superseded,
-            { Blocker: Blocker.Unconfirmed } denial => new StepResult.Failed(
-                Unconfirmed,
-                denial.Message,
-                IsRetried: true
-            ),
+            { Blocker: Blocker.Unconfirmed } denial => new Outcome.Failed(Unconfirmed, denial.Message, IsRetried: true),
             { } pause => new StepResult.Requeue(Suspension.BlockCode, pause.Message),
         };
     }

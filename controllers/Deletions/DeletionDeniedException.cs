@@ -7,5 +7,5 @@ namespace GitOpsKafka.Controllers.Deletions;
 internal sealed class DeletionDeniedException(string target, string reason, StepResult? result = null)
     : Exception($"{target} was not deleted, because {reason}")
 {
-    public StepResult Result => result ?? new StepResult.Failed("DeletionDenied", Message, IsRetried: true);
+    public StepResult Result => result ?? new Outcome.Failed("DeletionDenied", Message, IsRetried: true);
 }

@@ -137,7 +137,7 @@ internal sealed class DeletionGate(
 
     /// <summary>The change ends, and the <see cref="DelayLoop"/> reports the cause in the status.</summary>
     private static DeletionDeniedException NotDue(string target) =>
-        new(target, "no record allows its delayed deletion", new StepResult.Done(new Outcome.Superseded(0)));
+        new(target, "no record allows its delayed deletion", new Outcome.Superseded(0));
 
     private static bool IsAboutCleanup(string setting) =>
         setting.Split('.').Any(word => word is "retention" or "cleanup" or "compaction");
@@ -216,7 +216,7 @@ internal sealed class DeletionGate(
             && UnmanagedResources.IsSuperseded(desired, current.ToObservedState());
         if (current.Live is { } live && newer is null && !isReplaced && !run.IsSuperseded)
             return live;
-        var outcome = new StepResult.Done(newer ?? new Outcome.Superseded(0));
+        var outcome = newer ?? new Outcome.Superseded(0);
         throw new DeletionDeniedException(target, "its resource has a newer desired state", outcome);
     }
 

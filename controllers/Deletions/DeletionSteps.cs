@@ -16,7 +16,7 @@ internal sealed class DeletionSteps(DeletionCheck check, DependentRemovals depen
     )
     {
         var result = await check.CheckAsync(run, cancellationToken);
-        if (result is StepResult.Failed { Reason: DeletionCheck.Unconfirmed } failed)
+        if (result is Outcome.Failed { Reason: DeletionCheck.Unconfirmed } failed)
         {
             // The reconciler recognizes another failure with the same reason only by a new transition time.
             if (FailedAttempt.Of(run.Live) is { IsRetryPending: true, Reason: DeletionCheck.Unconfirmed })

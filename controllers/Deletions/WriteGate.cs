@@ -97,7 +97,7 @@ internal sealed class WriteGate(
         // The change ends instead of waiting, because Git may revert it in the meantime without a request.
         if (denial.Blocker != Blocker.NewerChange)
             throw new UnconfirmedUpdateException(denial.Message);
-        var superseded = new StepResult.Done(new Outcome.Superseded(0));
+        var superseded = new Outcome.Superseded(0);
         throw new DeletionDeniedException($"the state of {run.Request.Resource}", denial.Message, superseded);
     }
 

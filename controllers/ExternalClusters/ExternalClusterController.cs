@@ -16,7 +16,7 @@ internal sealed class ExternalClusterController(ReportingApplier resources, Obje
         var result = await base.ApplyAsync(run, cancellationToken);
         var observed = run.Resource.ToObservedState();
         if (
-            result is StepResult.Done { Outcome: Outcome.Superseded }
+            result is Outcome.Superseded
             || run.Resource.Live is not { } live
             || !QuotaWriter.HasWork(run, run.Plan(observed))
         )

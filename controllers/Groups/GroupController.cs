@@ -83,7 +83,7 @@ internal sealed class GroupController(
         if (change?.Blocked is { } blocked)
         {
             await ReportAsync(run, new Health.Stalled(blocked.Code, blocked.Explanation), cancellationToken);
-            return new StepResult.Failed(blocked);
+            return new Outcome.Failed(blocked);
         }
 
         if (ServerPolicy.Of(group.ClusterKey, observed).IsReadOnly)
@@ -108,7 +108,7 @@ internal sealed class GroupController(
             cancellationToken
         );
         return run.Resource.Live?.FindTrueCondition("Stalled") is { } stalled
-            ? new StepResult.Failed(stalled.Reason, stalled.Message, IsRetried: false)
+            ? new Outcome.Failed(stalled.Reason, stalled.Message, IsRetried: false)
             : run.Complete(observed);
     }
 

@@ -101,7 +101,7 @@ internal sealed class KarapaceController<T>(
 
         var change = run.Plan(observed);
         if (change?.Blocked is { } blocked)
-            return new StepResult.Failed(blocked);
+            return new Outcome.Failed(blocked);
         await writer.Preflight.CheckAsync(run, change?.Effects ?? [], cancellationToken);
 
         var isLevelPending =

@@ -75,7 +75,7 @@ internal sealed class MirrorController(
 
         var change = run.Plan(observed);
         if (change?.Blocked is { } blocked)
-            return new StepResult.Failed(blocked);
+            return new Outcome.Failed(blocked);
         if (
             !run.RevertsDrift
             && change?.Effects.Any(SelectsTopics) == true

@@ -40,7 +40,7 @@ internal sealed class AcceptanceGuard(
             run.WasDenied = true;
             run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
             if (UnmanagedResources.IsSuperseded(run.Desired, run.Resource.ToObservedState()))
-                return new StepResult.Done(new Outcome.Superseded(0));
+                return new Outcome.Superseded(0);
             if (FindBlock(run, related) is { } block)
                 return new StepResult.Requeue(block.Code, block.Explanation);
         }

@@ -130,8 +130,8 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
         // If this run did nothing, the record distinguishes a change that an earlier run completed from one that needed
         // no work.
         if (CompletedSteps.Count == 0 && !IsLastWriterOf(observed.Find(Resource.Key)))
-            return new StepResult.Done(new Outcome.Unchanged());
-        return new StepResult.Done(new Outcome.Applied([.. CompletedSteps], IsResumed: CompletedSteps.Count == 0));
+            return new Outcome.Unchanged();
+        return new Outcome.Applied([.. CompletedSteps], IsResumed: CompletedSteps.Count == 0);
     }
 
     /// <summary>

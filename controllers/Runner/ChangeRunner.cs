@@ -203,8 +203,7 @@ internal sealed class ChangeRunner(
 
         return result switch
         {
-            StepResult.Done done => done.Outcome,
-            StepResult.Failed failed => new Outcome.Failed(failed.Reason, failed.Message, failed.IsRetried),
+            Outcome outcome => outcome,
             StepResult.Replan => null,
             StepResult.Requeue { Deadline: { } deadline } rollout => await waiter.WaitForRolloutAsync(
                 rollout,

@@ -53,6 +53,5 @@ internal sealed class DeleteRun(RunContext context) : Run(context)
     public void SetPlan(Change change, KubeObject live) => _plan = (change, live);
 
     /// <summary>Returns the result of a completed deletion.</summary>
-    public StepResult Complete() =>
-        new StepResult.Done(new Outcome.Applied([.. CompletedSteps], IsResumed: Live.IsTerminating));
+    public StepResult Complete() => new Outcome.Applied([.. CompletedSteps], IsResumed: Live.IsTerminating);
 }

@@ -109,7 +109,7 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
     /// <summary>A blocked change may have superseded an unfinished one, whose step would stay in the status.</summary>
     /// <returns>The health that replaces that step; null if there is none.</returns>
     protected static Health? FindUnfinished(ChangeRun run, StepResult blocked) =>
-        blocked is StepResult.Failed { IsRetried: false } failure
+        blocked is Outcome.Failed { IsRetried: false } failure
         && run.Resource.Live?.FindTrueCondition("Reconciling") is not null
             ? new Health.Stalled(failure.Reason, failure.Message)
             : null;

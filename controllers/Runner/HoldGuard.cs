@@ -31,7 +31,7 @@ internal sealed class HoldGuard(WatchCaches caches, IKubernetesApi kubernetes, R
             return obsolete;
         await controller.ReportAsync(run, hold.ToHealth(), cancellationToken);
         run.RecordOnce(new Effect.WaitFor(hold.Holder));
-        return new StepResult.Done(new Outcome.Applied([.. run.CompletedSteps], IsResumed: false) { Hold = hold });
+        return new Outcome.Applied([.. run.CompletedSteps], IsResumed: false) { Hold = hold };
     }
 
     /// <summary>

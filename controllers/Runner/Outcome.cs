@@ -4,8 +4,8 @@ using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Controllers.Runner;
 
-/// <summary>The outcome of a change. A closed hierarchy. Immutable.</summary>
-internal abstract record Outcome
+/// <summary>The outcome of a change, which is the result of its last step. A closed hierarchy. Immutable.</summary>
+internal abstract record Outcome : StepResult
 {
     private Outcome() { }
 
@@ -44,5 +44,10 @@ internal abstract record Outcome
     /// If true, the reconciler requests the change again while the live state differs. Otherwise it needs manual action
     /// or a new commit.
     /// </param>
-    public sealed record Failed(string Reason, string Message, bool IsRetried) : Outcome;
+    public sealed record Failed(string Reason, string Message, bool IsRetried) : Outcome
+    {
+        /// <summary>Creates the failure of a change that the planner blocks.</summary>
+        public Failed(BlockReason block, bool isRetried = false)
+            : this(block.Code, block.Explanation, isRetried) { }
+    }
 }

@@ -29,7 +29,7 @@ internal sealed class ResourceApplier(IKubernetesApi kubernetes, ObjectWriter wr
         if (Planner.PlanOne(run.Desired, run.Request.Cause.ActiveCommit, observed)?.Blocked is not { } blocked)
             return null;
         if (!run.Resource.IsAssumed)
-            return new StepResult.Failed(blocked, isRetried: blocked.Code == TerminatingResources.Code);
+            return new Outcome.Failed(blocked, isRetried: blocked.Code == TerminatingResources.Code);
         run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
         return new StepResult.Replan();
     }
@@ -42,7 +42,7 @@ internal sealed class ResourceApplier(IKubernetesApi kubernetes, ObjectWriter wr
         run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
         var observed = run.Resource.ToObservedState();
         if (FindSuperseded(run, observed) is { } superseded)
-            return new StepResult.Done(superseded);
+            return superseded;
         if (PlanWrite(run, observed) is { } effect)
             await WriteAsync(run, effect, cancellationToken);
         return null;

@@ -1,23 +1,12 @@
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Controllers.Runner;
 
-/// <summary>The result of one step of an <see cref="IKindController"/>. A closed hierarchy. Immutable.</summary>
+/// <summary>
+/// The result of one step of an <see cref="IKindController"/>: either the <see cref="Outcome"/> of the change, or the
+/// request for another step. A closed hierarchy. Immutable.
+/// </summary>
 internal abstract record StepResult
 {
-    private StepResult() { }
-
-    /// <summary>The change is complete, or it is obsolete.</summary>
-    public sealed record Done(Outcome Outcome) : StepResult;
-
-    /// <summary>The change cannot be applied.</summary>
-    /// <inheritdoc cref="Outcome.Failed"/>
-    public sealed record Failed(string Reason, string Message, bool IsRetried) : StepResult
-    {
-        /// <summary>Creates the failure of a change that the planner blocks.</summary>
-        public Failed(BlockReason block, bool isRetried = false)
-            : this(block.Code, block.Explanation, isRetried) { }
-    }
+    private protected StepResult() { }
 
     /// <summary>The step changed something, and the next step follows immediately.</summary>
     public sealed record Replan : StepResult;

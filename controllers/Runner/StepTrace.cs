@@ -37,7 +37,7 @@ internal sealed class StepTrace : IDisposable
         try
         {
             var result = await takeStep();
-            if (result is StepResult.Failed failed)
+            if (result is Outcome.Failed failed)
                 span.Fail(failed.Reason);
             Complete(span, WaitReasonOf(result));
             return result;

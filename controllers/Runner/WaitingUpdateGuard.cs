@@ -26,7 +26,7 @@ internal sealed class WaitingUpdateGuard(LeaderFence fence, WriteGate gate, IKub
 
         // A change that has started must continue, and not every controller tracks its write of the resource.
         return HasOtherManifest(await kubernetes.GetAsync(run.Resource.Key, cancellationToken), run)
-            ? new StepResult.Done(new Outcome.Superseded(0))
+            ? new Outcome.Superseded(0)
             : null;
     }
 

@@ -100,7 +100,7 @@ internal sealed class SchemaController(
                 live => SubjectStatus.Blocked(live, blocked, state.Ids?.Loss, Status.Now),
                 cancellationToken
             );
-            return new StepResult.Failed(blocked);
+            return new Outcome.Failed(blocked);
         }
 
         if (state is { Policy.IsReadOnly: true, Registration: null })
@@ -166,7 +166,7 @@ internal sealed class SchemaController(
                     },
                 cancellationToken
             );
-            return new StepResult.Failed($"RefusedBy{rejection.Server}", rejection.Message, IsRetried: false);
+            return new Outcome.Failed($"RefusedBy{rejection.Server}", rejection.Message, IsRetried: false);
         }
 
         if (state.Registration is null)

@@ -70,7 +70,7 @@ internal sealed class TopicController(
             var isOwned = !policy.HasOtherOwners || run.Resource.Live?.Status.Partitions is not null;
             var stalled = new Health.Stalled(blocked.Code, blocked.Explanation);
             await WriteStatusAsync(run, isOwned ? ViewOf(topic, observed) : null, stalled, cancellationToken);
-            return new StepResult.Failed(blocked);
+            return new Outcome.Failed(blocked);
         }
 
         if (policy.IsReadOnly)
@@ -85,7 +85,7 @@ internal sealed class TopicController(
             // Omit the view, so that the status does not mark the topic as adopted.
             var health = new Health.Stalled(reason, unapproved.Explanation);
             await WriteStatusAsync(run, view: null, health, cancellationToken);
-            return new StepResult.Failed(unapproved);
+            return new Outcome.Failed(unapproved);
         }
 
         if (

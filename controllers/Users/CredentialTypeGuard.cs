@@ -13,7 +13,7 @@ namespace GitOpsKafka.Controllers.Users;
 internal sealed class CredentialTypeGuard(UserReader reader, AclRevoker revoker, ApprovalGuard approvals)
 {
     /// <returns>The failure of the change; null if its manifest may be applied.</returns>
-    public async Task<StepResult.Failed?> CheckAsync(ChangeRun run, CancellationToken cancellationToken)
+    public async Task<Outcome.Failed?> CheckAsync(ChangeRun run, CancellationToken cancellationToken)
     {
         if (
             run.Resource.Live is not { } live

@@ -66,7 +66,7 @@ internal sealed class TakeoverGuard(
         // The report ends the retries, so it must follow the revocation.
         await revoker.RevokeAsync(run, change, cancellationToken);
         return await approvals.CheckAsync(run, needed, cancellationToken) is { } block
-            ? new StepResult.Failed(block)
+            ? new Outcome.Failed(block)
             : null;
     }
 

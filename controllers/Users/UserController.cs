@@ -102,7 +102,7 @@ internal sealed class UserController(
         if (change.Blocked is { } blocked)
         {
             await ReportAsync(run, new Health.Stalled(blocked.Code, blocked.Explanation), cancellationToken);
-            return new StepResult.Failed(blocked);
+            return new Outcome.Failed(blocked);
         }
 
         if (policy.IsReadOnly)
@@ -145,7 +145,7 @@ internal sealed class UserController(
             return missingAccess;
         if (await takeovers.CheckAsync(run, change, observed, access, cancellationToken) is { } unapproved)
         {
-            if (unapproved is StepResult.Failed failure)
+            if (unapproved is Outcome.Failed failure)
                 await ReportAsync(run, new Health.Stalled(failure.Reason, failure.Message), cancellationToken);
             return unapproved;
         }

@@ -24,7 +24,7 @@ internal sealed class TeardownProgress(ClusterReader observer, OutcomeReporter r
         // The teardown cannot start until a user fixes the resource, as its status explains. Waiting for that would
         // block the offset.
         if (!ReadableClusters.Contains(live))
-            return new StepResult.Failed(
+            return new Outcome.Failed(
                 "Unreadable",
                 "the live resource does not match the KafkaCluster schema, so its generated objects are "
                     + "unknown; fix its spec with kubectl to start the teardown",
@@ -32,7 +32,7 @@ internal sealed class TeardownProgress(ClusterReader observer, OutcomeReporter r
             );
         var teardown = Teardown.Of(live, observed);
         if (teardown.Stage == TeardownStage.Held)
-            return new StepResult.Failed("DeletionProtected", teardown.Description, IsRetried: false);
+            return new Outcome.Failed("DeletionProtected", teardown.Description, IsRetried: false);
         var progress = run.ProgressOf($"tear down {teardown.Stage}", teardown.Deleted, teardown.Total);
         if (run.LastProgress != teardown.Description)
             await reporter.ReportProgressAsync(live: null, [progress], teardown.Description, cancellationToken);

@@ -102,11 +102,11 @@ internal sealed class RotationRecords(
                 async operation =>
                 {
                     await StartAsync(run, operation, stored, handled, cancellationToken);
-                    return new StepResult.Done(new Outcome.Unchanged());
+                    return new Outcome.Unchanged();
                 },
                 cancellationToken
             );
-            return result is StepResult.Done ? null : result;
+            return result is Outcome.Unchanged ? null : result;
         }
     }
 

@@ -21,7 +21,7 @@ public sealed class StepTraceTests : TracingTestBase
                 await trace.RunAsync(() => i == 50 ? RestartAsync() : Task.FromResult(Waiting));
             for (var i = 0; i < 100; i++)
                 await Assert.ThrowsAsync<IOException>(() => trace.RunAsync(() => throw new IOException("s3cret")));
-            await trace.RunAsync(() => Task.FromResult<StepResult>(new StepResult.Failed("Denied", "s3cret", false)));
+            await trace.RunAsync(() => Task.FromResult<StepResult>(new Outcome.Failed("Denied", "s3cret", false)));
         }
 
         var steps = Collector.ChildrenOf(await Collector.WaitForAsync(span => span.Name == "change"));

@@ -13,7 +13,7 @@ namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
 /// <summary>Tests the waiting, retries and deadlines that the runner provides to any controller.</summary>
 public sealed class ChangeRunnerTests
 {
-    private static readonly StepResult Done = new StepResult.Done(new Outcome.Unchanged());
+    private static readonly StepResult Done = new Outcome.Unchanged();
     private static readonly StepResult.Requeue Waiting = new("InputNotFound", "the input does not exist");
 
     private readonly SimulatedPlatform _platform = new();

@@ -146,7 +146,7 @@ public sealed class DeletionGateTests
                 admin.UpgradeFeaturesAsync(new Dictionary<string, int>(), validateOnly: false, default)
             );
 
-            Assert.IsType<Outcome.Superseded>(Assert.IsType<StepResult.Done>(denial.Result).Outcome);
+            Assert.IsType<Outcome.Superseded>(denial.Result);
         });
 
     [Fact]
