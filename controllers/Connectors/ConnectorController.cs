@@ -80,10 +80,7 @@ internal sealed class ConnectorController(
         var connector = (KafkaConnector)run.Desired.Value;
         var change = run.Plan(observed);
         if (change?.Blocked is { } blocked)
-        {
-            await ReportAsync(run, new Health.Stalled(blocked.Code, blocked.Explanation), cancellationToken);
-            return new Outcome.Failed(blocked);
-        }
+            return await StallAsync(run, blocked, cancellationToken);
 
         if (ServerPolicy.Of(connector.ConnectKey, observed).IsReadOnly)
         {
@@ -104,10 +101,7 @@ internal sealed class ConnectorController(
             NeededApproval.ForUpdate(hazards, run.Desired) is { } needed
             && await approvals.CheckAsync(run, needed, cancellationToken) is { } unapproved
         )
-        {
-            await ReportAsync(run, new Health.Stalled(unapproved.Code, unapproved.Explanation), cancellationToken);
-            return new Outcome.Failed(unapproved);
-        }
+            return await StallAsync(run, unapproved, cancellationToken);
 
         var record = OffsetRequests.FindRecord(connector, observed);
         if (record is not null)

@@ -81,10 +81,7 @@ internal sealed class GroupController(
         var group = (KafkaGroup)run.Desired.Value;
         var change = run.Plan(observed);
         if (change?.Blocked is { } blocked)
-        {
-            await ReportAsync(run, new Health.Stalled(blocked.Code, blocked.Explanation), cancellationToken);
-            return new Outcome.Failed(blocked);
-        }
+            return await StallAsync(run, blocked, cancellationToken);
 
         if (ServerPolicy.Of(group.ClusterKey, observed).IsReadOnly)
         {

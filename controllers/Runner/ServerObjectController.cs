@@ -24,4 +24,11 @@ internal abstract class ServerObjectController(
 
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
         MissingParent.HealthOfReadable(live, observed) is { } health ? StatusOf(live, health, now) : null;
+
+    /// <summary>Reports a block in the status, and returns the failure of the change.</summary>
+    protected async Task<Outcome.Failed> StallAsync(Run run, BlockReason block, CancellationToken cancellationToken)
+    {
+        await ReportAsync(run, new Health.Stalled(block.Code, block.Explanation), cancellationToken);
+        return new Outcome.Failed(block);
+    }
 }

@@ -100,10 +100,7 @@ internal sealed class UserController(
         if (run.Plan(observed) is not { } change)
             return run.Complete(observed);
         if (change.Blocked is { } blocked)
-        {
-            await ReportAsync(run, new Health.Stalled(blocked.Code, blocked.Explanation), cancellationToken);
-            return new Outcome.Failed(blocked);
-        }
+            return await StallAsync(run, blocked, cancellationToken);
 
         if (policy.IsReadOnly)
         {
