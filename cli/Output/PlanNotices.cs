@@ -1,8 +1,11 @@
 using GitOpsKafka.Observers;
+using GitOpsKafka.Platform.Kinds.Mirrors;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.FollowUps;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Cli.Output;
 
@@ -55,6 +58,7 @@ internal sealed record PlanNotices(
     /// <summary>The commit that stands in for the live state; null for a live plan.</summary>
     public string? Base { get; init; }
 
+    /// <summary>Returns the notices that a live plan and a plan against a base have in common.</summary>
     public static PlanNotices Of(
         Plan plan,
         Revision revision,
@@ -82,8 +86,22 @@ internal sealed record PlanNotices(
             where entry.Value.Unchecked is not null
             orderby entry.Key
             select $"{entry.Key}: {entry.Value.Unchecked}";
-        return new PlanNotices([.. violations[Severity.Deny]], [.. violations[Severity.Warn]], unknown)
+        var retention = new MirrorRetention(plan, revision, observed);
+        var followUps = new FollowUpPlanning(plan, revision, observed);
+        List<string> warnings =
+        [
+            .. violations[Severity.Warn],
+            .. ExternalPreview.FindDeferredRisks(plan, revision, observed),
+            .. retention.FindWarnings(),
+        ];
+        return new PlanNotices([.. violations[Severity.Deny]], warnings, unknown)
         {
+            FollowUps = followUps.List(),
+            Notes =
+            [
+                .. ApprovalPreview.Of(plan, observed),
+                .. followUps.CanceledDeletions.Select(key => $"{key}: its manifest cancels the delayed deletion"),
+            ],
             Previews = previews,
             CountedWarnings = [.. unrelated],
             Unchecked =
@@ -91,6 +109,7 @@ internal sealed record PlanNotices(
                 .. UncheckedChanges.Of(plan, revision, observed),
                 .. UncheckedChanges.DescribeUnvalidated(unvalidated),
                 .. inconclusive,
+                .. retention.FindUnchecked(),
             ],
         };
     }

@@ -1,5 +1,6 @@
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Writes;
@@ -33,8 +34,8 @@ internal sealed class LivePlanner(CliServices services, PlanRequest request)
         plan = IgnoredManifest.AddReportedBlocks(ExternalPreview.Refine(plan, revision, observed), observed);
         var writes = new WritePreview(kubernetes.Api, notes.Add);
         previews = await writes.AddToAsync(previews, plan, observed, cancellationToken);
-        var preview = PreviewedPlan.Of(plan, revision, observed, unknown, previews);
-        return preview with { Notices = preview.Notices with { Notes = [.. notes, .. preview.Notices.Notes] } };
+        var notices = PlanNotices.Of(plan, revision, observed, unknown, previews);
+        return new PreviewedPlan(plan, revision, observed, notices with { Notes = [.. notes, .. notices.Notes] });
     }
 
     /// <param name="onMissing">Receives the notice that the source is not installed.</param>
