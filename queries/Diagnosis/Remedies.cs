@@ -34,35 +34,57 @@ internal static partial class Remedies
             ?? Table.Value.GetValueOrDefault((Mirrors, reason));
     }
 
-    private static Dictionary<(string Section, string Reason), string> Load()
+    /// <summary>Returns the rows of all tables in the order of the page, with their Markdown cells by header.</summary>
+    public static IEnumerable<(string Section, OrderedDictionary<string, string> Cells)> ReadRows()
     {
         using var reader = new StreamReader(typeof(Remedies).Assembly.GetManifestResourceStream("reasons.md")!);
-        var remedies = new Dictionary<(string Section, string Reason), string>();
         var section = "";
+        string[] headers = [];
         while (reader.ReadLine() is { } line)
         {
             if (line.StartsWith("## ", StringComparison.Ordinal))
                 section = line[3..];
-            else if (Row().Match(line) is { Success: true } row)
-                remedies.TryAdd((section, row.Groups["reason"].Value), ToPlainText(row.Groups["remedy"].Value));
+            else if (line.StartsWith("| Reason |", StringComparison.Ordinal))
+                headers = SplitCells(line);
+            else if (line.StartsWith("| `", StringComparison.Ordinal))
+                yield return (section, CellsOf(headers, line));
+        }
+    }
+
+    /// <summary>Replaces each link with its text, and removes the code formatting.</summary>
+    public static string ToPlainText(string markdown) =>
+        Link().Replace(markdown, "${text}").Replace("`", "", StringComparison.Ordinal);
+
+    /// <summary>Returns the pages that a cell links to, relative to <c>docs</c>.</summary>
+    public static IEnumerable<string> LinksOf(string markdown) => Link().Matches(markdown).Select(PageOf);
+
+    private static Dictionary<(string Section, string Reason), string> Load()
+    {
+        var remedies = new Dictionary<(string Section, string Reason), string>();
+        foreach (var (section, cells) in ReadRows())
+        {
+            if (cells.TryGetValue("Remedy", out var remedy))
+                remedies.TryAdd((section, ToPlainText(cells["Reason"])), ToPlainText(Link().Replace(remedy, Describe)));
         }
 
         return remedies;
     }
 
-    /// <summary>Replaces each link with its text and the path of the page, and removes the code formatting.</summary>
-    private static string ToPlainText(string markdown) =>
-        Link().Replace(markdown, DescribeLink).Replace("`", "", StringComparison.Ordinal);
+    private static OrderedDictionary<string, string> CellsOf(string[] headers, string row) =>
+        new(headers.Zip(SplitCells(row), KeyValuePair.Create), StringComparer.Ordinal);
 
-    private static string DescribeLink(Match link)
+    private static string[] SplitCells(string row) => row[2..^2].Split(" | ");
+
+    private static string Describe(Match link) =>
+        $"{link.Groups["text"].Value} (see 'gitopskafka docs {PageOf(link)}')";
+
+    private static string PageOf(Match link)
     {
         var target = link.Groups["target"].Value;
-        var page = target.StartsWith("../", StringComparison.Ordinal) ? target[3..] : $"reference/{target}";
-        return $"{link.Groups["text"].Value} (see 'gitopskafka docs {page}')";
+        if (target.StartsWith('#'))
+            return $"reference/reasons.md{target}";
+        return target.StartsWith("../", StringComparison.Ordinal) ? target[3..] : $"reference/{target}";
     }
-
-    [GeneratedRegex(@"^\| `(?<reason>\w+)` \|.+ \| (?<remedy>[^|]+) \|$", RegexOptions.ExplicitCapture)]
-    private static partial Regex Row();
 
     [GeneratedRegex(@"\[(?<text>[^\]]+)\]\((?<target>[^)]+)\)", RegexOptions.ExplicitCapture)]
     private static partial Regex Link();
