@@ -119,7 +119,7 @@ internal sealed record UninstallPlan(
         bool hasWorker
     )
     {
-        if (deleted.Find(IsProtected) is { } protectedResource)
+        if (deleted.Find(DeletionProtection.IsEnabled) is { } protectedResource)
             throw new CommandException(
                 $"{protectedResource.Key} has spec.deletionProtection; set it to false before you delete the resources"
             );
@@ -153,9 +153,6 @@ internal sealed record UninstallPlan(
         if (source.At("spec", "trustedCertificates", "secretKeyRef", "name")?.GetString() is { } certificates)
             yield return new ObjectKey(ResourceType.Secrets, source.Key.Namespace, certificates);
     }
-
-    private static bool IsProtected(KubeObject live) =>
-        live.At("spec", "deletionProtection") is { ValueKind: JsonValueKind.True };
 
     private static bool AllowsDeletion(KubeObject live) =>
         live.At("spec", "allowDeletion") is { ValueKind: JsonValueKind.True };
