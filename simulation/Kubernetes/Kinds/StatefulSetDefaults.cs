@@ -35,9 +35,7 @@ internal static class StatefulSetDefaults
         pvc.SetDefault("apiVersion", "v1");
         pvc.SetDefault("kind", "PersistentVolumeClaim");
         SetTemplateMetadataDefaults(pvc.GetOrAddObject("metadata"));
-        pvc.GetOrAddObject("spec").SetDefault("volumeMode", "Filesystem");
-        QuantityText.Canonicalize(pvc.GetOrAddObject("spec")["resources"]);
-        pvc.SetDefault("status", new JsonObject { ["phase"] = "Pending" });
+        PvcRules.SetDefaults(pvc);
     }
 
     /// <summary>
