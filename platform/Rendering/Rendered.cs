@@ -70,12 +70,13 @@ internal static class Rendered
             }
         );
 
-    public static V1ServicePort ServicePort(string name, int number) =>
+    public static V1ServicePort ServicePort(string name, int number, int? nodePort = null) =>
         new()
         {
             Name = name,
             Port = number,
             TargetPort = number,
+            NodePort = nodePort,
             Protocol = "TCP",
         };
 

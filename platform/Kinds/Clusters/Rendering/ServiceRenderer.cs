@@ -20,18 +20,10 @@ internal static class ServiceRenderer
     /// reach each other while they start.
     /// </summary>
     public static KubeObject Headless(NodeRoleView role) =>
-        Service(
-            role.Identity,
-            role.Name,
-            role.Label,
-            new V1ServiceSpec
-            {
-                Type = ClusterIpType,
-                ClusterIP = "None",
-                PublishNotReadyAddresses = true,
-                Selector = HeadlessSelector.Of(role.Identity.Selector(role.Label)),
-                Ports = [.. Ports(role)],
-            }
+        Rendered.HeadlessService(
+            role.Identity.Metadata(role.Name, role.Label),
+            HeadlessSelector.Of(role.Identity.Selector(role.Label)),
+            [.. Ports(role)]
         );
 
     /// <summary>
@@ -39,17 +31,17 @@ internal static class ServiceRenderer
     /// replication port.
     /// </summary>
     public static KubeObject Bootstrap(ClusterIdentity identity) =>
-        Service(
-            identity,
-            identity.BootstrapName,
-            null,
+        Rendered.Service(
+            identity.Metadata(identity.BootstrapName, null),
             new V1ServiceSpec
             {
                 Type = ClusterIpType,
                 Selector = identity.Selector(identity.Brokers.Label),
                 Ports =
                 [
-                    .. identity.ReplicationListeners.Select(listener => Port(listener.PortName, listener.Port)),
+                    .. identity.ReplicationListeners.Select(listener =>
+                        Rendered.ServicePort(listener.PortName, listener.Port)
+                    ),
                     .. identity.Listeners.Where(listener => !listener.IsExternal).Select(Port),
                 ],
             }
@@ -63,15 +55,13 @@ internal static class ServiceRenderer
         identity
             .Roles.Where(role => role.IsZooKeeper)
             .Select(role =>
-                Service(
-                    identity,
-                    $"{role.Name}-client",
-                    role.Label,
+                Rendered.Service(
+                    identity.Metadata($"{role.Name}-client", role.Label),
                     new V1ServiceSpec
                     {
                         Type = ClusterIpType,
                         Selector = identity.Selector(role.Label),
-                        Ports = [Port("client", ZooKeeperConfig.ClientPort)],
+                        Ports = [Rendered.ServicePort("client", ZooKeeperConfig.ClientPort)],
                     }
                 )
             );
@@ -123,52 +113,37 @@ internal static class ServiceRenderer
             LoadBalancerSourceRanges =
                 isLoadBalancer && listener.Spec.External?.SourceRanges is { Count: > 0 } ranges ? [.. ranges] : null,
             LoadBalancerIP = isLoadBalancer ? endpoint.LoadBalancerIP : null,
-            Ports = [Port(listener.Spec.Name, listener.Spec.Port, endpoint.NodePort)],
+            Ports = [Rendered.ServicePort(listener.Spec.Name, listener.Spec.Port, endpoint.NodePort)],
         };
         var metadata = listener.Identity.Metadata(endpoint.Name, listener.Identity.Brokers.Label);
         if (!listener.Spec.IsRoutedByHost && endpoint.Annotations.Count > 0)
             metadata.Annotations = endpoint.Annotations;
         if (listener.RouteType is { } type)
             metadata.Labels[OptionalTypes.Label] = type.Kind;
-        return Service(metadata, spec);
+        return Rendered.Service(metadata, spec);
     }
-
-    private static KubeObject Service(ClusterIdentity identity, string name, string? role, V1ServiceSpec spec) =>
-        Service(identity.Metadata(name, role), spec);
-
-    private static KubeObject Service(V1ObjectMeta metadata, V1ServiceSpec spec) =>
-        Rendered.Object(ResourceType.Services, new V1Service { Metadata = metadata, Spec = spec });
 
     private static IEnumerable<V1ServicePort> Ports(NodeRoleView role)
     {
         if (role.IsZooKeeper)
         {
             foreach (var port in ZooKeeperConfig.Ports)
-                yield return Port(port.Name, port.Number);
+                yield return Rendered.ServicePort(port.Name, port.Number);
         }
 
         if (role.IsVoter)
-            yield return Port("controller", NodeRoleView.ControllerPort);
+            yield return Rendered.ServicePort("controller", NodeRoleView.ControllerPort);
         if (role.IsBroker)
         {
-            yield return Port("replication", NodeRoleView.ReplicationPort);
+            yield return Rendered.ServicePort("replication", NodeRoleView.ReplicationPort);
             foreach (var listener in role.ClientListeners)
                 yield return Port(listener);
         }
 
         if (role.ServesMetrics)
-            yield return Port(JmxExporter.PortName, JmxExporter.Port);
+            yield return Rendered.ServicePort(JmxExporter.PortName, JmxExporter.Port);
     }
 
-    private static V1ServicePort Port(ListenerView listener) => Port(listener.Spec.Name, listener.Spec.Port);
-
-    private static V1ServicePort Port(string name, int port, int? nodePort = null) =>
-        new()
-        {
-            Name = name,
-            Port = port,
-            TargetPort = port,
-            NodePort = nodePort,
-            Protocol = "TCP",
-        };
+    private static V1ServicePort Port(ListenerView listener) =>
+        Rendered.ServicePort(listener.Spec.Name, listener.Spec.Port);
 }
