@@ -14,11 +14,14 @@ internal static class PodParts
         };
 
     /// <summary>Returns a variable whose value is the name of the pod.</summary>
-    public static V1EnvVar PodNameVariable(string name) =>
+    public static V1EnvVar PodNameVariable(string name) => FieldVariable(name, "metadata.name");
+
+    /// <summary>Returns a variable whose value is a field of the pod.</summary>
+    public static V1EnvVar FieldVariable(string name, string path) =>
         new()
         {
             Name = name,
-            ValueFrom = new V1EnvVarSource { FieldRef = new V1ObjectFieldSelector { FieldPath = "metadata.name" } },
+            ValueFrom = new V1EnvVarSource { FieldRef = new V1ObjectFieldSelector { FieldPath = path } },
         };
 
     public static V1Volume EmptyVolume(string name, string? medium = null) =>

@@ -71,7 +71,7 @@ internal static class PodRenderer
     private static IEnumerable<V1EnvVar> Environment(NodeRoleView role)
     {
         var identity = role.Identity;
-        yield return FieldVariable("POD_NAME", "metadata.name");
+        yield return PodParts.PodNameVariable("POD_NAME");
         yield return Variable("NODE_ID_OFFSET", role.IdOffset.ToString(CultureInfo.InvariantCulture));
         if (role.JoinsQuorum && identity.ClusterId is { } clusterId)
         {
@@ -86,7 +86,7 @@ internal static class PodRenderer
         {
             yield return Variable("FACTS", string.Join(' ', role.RequiredRuntimeFiles));
             yield return Variable("FACTS_STORE", $"{role.DataFolders.First()}/facts");
-            yield return FieldVariable("HOST_IP", "status.hostIP");
+            yield return PodParts.FieldVariable("HOST_IP", "status.hostIP");
         }
 
         yield return Variable("LOG_DIR", "/run/kafka");
@@ -240,13 +240,6 @@ internal static class PodRenderer
     }
 
     private static V1EnvVar Variable(string name, string value) => new() { Name = name, Value = value };
-
-    private static V1EnvVar FieldVariable(string name, string path) =>
-        new()
-        {
-            Name = name,
-            ValueFrom = new V1EnvVarSource { FieldRef = new V1ObjectFieldSelector { FieldPath = path } },
-        };
 
     private static V1DownwardAPIVolumeFile AnnotationFile(string file, string annotation) =>
         new()
