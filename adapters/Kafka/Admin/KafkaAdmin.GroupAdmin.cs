@@ -18,12 +18,7 @@ public sealed partial class KafkaAdmin
     )
     {
         var request = ConfigsMessage.ForGroupOverrides([group]);
-        if (await RequestLiveBrokerAsync(request, cancellationToken) is not [var response])
-            throw new ServerApiException(
-                isRejection: false,
-                $"{request.Operation}: the broker's response is malformed"
-            );
-
+        var response = SingleResponse(request.Operation, await RequestLiveBrokerAsync(request, cancellationToken));
         if (response.Error.Code == ErrorCode.InvalidRequest)
             throw new ServerApiException(
                 isRejection: true,

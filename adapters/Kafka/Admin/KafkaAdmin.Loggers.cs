@@ -14,8 +14,10 @@ public sealed partial class KafkaAdmin
     )
     {
         var request = ConfigsMessage.ForLoggers(node.Id);
-        if (await _unpooledCalls.RequestAsync(node, request, cancellationToken) is not [var response])
-            throw new ServerApiException(isRejection: false, $"{request.Operation}: the node's response is malformed");
+        var response = SingleResponse(
+            request.Operation,
+            await _unpooledCalls.RequestAsync(node, request, cancellationToken)
+        );
         if (response.Error.IsError)
             throw KafkaErrors.ToException(request.Operation, response.Error);
         return response.Settings.ToImmutableSortedDictionary(

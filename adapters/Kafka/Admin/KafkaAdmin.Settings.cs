@@ -91,15 +91,16 @@ public sealed partial class KafkaAdmin
     )
     {
         var request = ConfigsMessage.ForBroker(broker.Id);
-        if (await _calls.RequestAsync(broker, request, cancellationToken) is not [var response])
-            throw new ServerApiException(
-                isRejection: false,
-                $"{request.Operation}: the broker's response is malformed"
-            );
+        var response = SingleResponse(request.Operation, await _calls.RequestAsync(broker, request, cancellationToken));
         if (response.Error.IsError)
             throw KafkaErrors.ToException(request.Operation, response.Error);
         return response.Settings;
     }
+
+    private static ConfigsResponse SingleResponse(string operation, ImmutableArray<ConfigsResponse> responses) =>
+        responses is [var response]
+            ? response
+            : throw new ServerApiException(isRejection: false, $"{operation}: the response is malformed");
 
     /// <summary>
     /// Extracts the value at each configuration level. A synonym with another name, such as log.retention.hours for
