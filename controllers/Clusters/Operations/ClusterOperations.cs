@@ -15,7 +15,7 @@ namespace GitOpsKafka.Controllers.Clusters.Operations;
 /// Keeps the records of a cluster in step with its live state. Every write is conditional, and throws a conflict if a
 /// person or another worker has written first. Thread-safe. See decision 0079.
 /// </summary>
-internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStore store, TimeProvider time)
+internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStore store)
 {
     /// <summary>Returns whether <see cref="UpdateAsync"/> has work to do.</summary>
     public bool NeedUpdate(KubeObject live, ObservedState observed) =>
@@ -113,20 +113,11 @@ internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStor
     {
         foreach (var request in AnnotatedRequest.In(live))
         {
-            if (request.FindCompleted(observed) is not { } record)
+            if (request.FindCompleted(observed) is null)
                 continue;
 
             var removal = Preconditions.Require(live.ToAnnotationPatch(request.Name, value: null), live);
-            // Times have whole seconds, so a value that is set again in the second of its result would look like the
-            // first.
-            if (record.Status.Since == store.Now)
-                await Task.Delay(
-                    TimeSpan.FromMilliseconds(1000 - time.GetUtcNow().Millisecond),
-                    time,
-                    cancellationToken
-                );
-            else
-                await kubernetes.ApplyAsync(removal, ApplyOptions.WorkerPatch, cancellationToken);
+            await kubernetes.ApplyAsync(removal, ApplyOptions.WorkerPatch, cancellationToken);
             return true;
         }
 
