@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup;
 
 /// <summary>A failure of a backup or a restore that the user can act on.</summary>

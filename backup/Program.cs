@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Hosting;
+using GitOpsKafka.Clients.Hosting;
 using Microsoft.AspNetCore.Builder;
 
 namespace GitOpsKafka.Backup;

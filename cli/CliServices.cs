@@ -1,14 +1,11 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Usage;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.PortForwarding;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.CrdSchemas;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli;

@@ -1,9 +1,8 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes.Access;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Usage;
+using GitOpsKafka.Clients.Kubernetes.Access;
 
 namespace GitOpsKafka.Cli;
 

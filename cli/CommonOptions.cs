@@ -1,6 +1,4 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli;
 

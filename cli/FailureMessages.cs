@@ -1,10 +1,6 @@
 using System.Net;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
 using k8s.Exceptions;
 using YamlDotNet.Core;

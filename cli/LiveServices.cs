@@ -1,15 +1,15 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Connect;
-using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Cli.Demo.Remote;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Usage;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Reading;
+using GitOpsKafka.Clients.Connect;
+using GitOpsKafka.Clients.Http;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Clients.PortForwarding;
 using GitOpsKafka.Queries.Audit;
-using GitOpsKafka.Standalone.Demo.Remote;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 

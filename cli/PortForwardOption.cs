@@ -1,5 +1,5 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Clients.PortForwarding;
 
 namespace GitOpsKafka.Cli;
 

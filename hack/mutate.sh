@@ -2,9 +2,9 @@
 # mutate.sh [ARGUMENT…]: runs mutation tests on the validation rules, and lists the mutants that the unit tests miss.
 # It fails if the mutation score is below 85%. A run takes a long time. Arguments are passed to Stryker.NET:
 #
-#   ./mutate.sh --mutate '**/Topics/Rules/*.cs'   mutate only these files
-#   ./mutate.sh --mutation-level Standard         also mutate strings, LINQ queries and collections
-#   ./mutate.sh --log-to-file                     log to artifacts/mutation/logs, to diagnose a crashed test process
+#   hack/mutate.sh --mutate '**/Topics/Rules/*.cs'   mutate only these files
+#   hack/mutate.sh --mutation-level Standard         also mutate strings, LINQ queries and collections
+#   hack/mutate.sh --log-to-file                     log to artifacts/mutation/logs, to diagnose a crashed test process
 #
 # The report is artifacts/mutation/reports/mutation-report.html.
 set -euo pipefail

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # site.sh: builds the manual as a website in artifacts/site, and fails on a broken link or anchor.
 #
-# It requires micromamba, which installs the programs of site/environment.yaml in the user's cache folder.
+# It requires micromamba, which installs the programs of hack/site/environment.yaml in the user's cache folder.
 # Set SITE_URL to the address at which you publish the site. The sitemap and the page for status 404 need it.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
@@ -15,12 +15,12 @@ case ${1:-} in
 esac
 
 # Each set of versions has its own folder, so that checkouts of different commits can share the cache.
-tools=${XDG_CACHE_HOME:-$HOME/.cache}/gitopskafka/site-$(cksum < site/environment.yaml | cut -d ' ' -f 1)
+tools=${XDG_CACHE_HOME:-$HOME/.cache}/gitopskafka/site-$(cksum < hack/site/environment.yaml | cut -d ' ' -f 1)
 if [ ! -e "$tools/installed" ]; then
   command -v micromamba > /dev/null || fail "micromamba is not on the PATH; install it from https://mamba.readthedocs.io"
   echo "installing MkDocs in $tools"
   rm -rf "$tools"
-  micromamba create --quiet --yes --prefix "$tools" --override-channels --channel conda-forge --file site/environment.yaml
+  micromamba create --quiet --yes --prefix "$tools" --override-channels --channel conda-forge --file hack/site/environment.yaml
   touch "$tools/installed"
 fi
 
@@ -29,6 +29,6 @@ export PATH=$tools/bin:$PATH PYTHONPYCACHEPREFIX=$tools/cache/python RUFF_NO_CAC
 export NO_MKDOCS_2_WARNING=1
 ruff check --quiet site
 ruff format --quiet --diff site
-mypy --strict --no-error-summary --cache-dir "$tools/cache/mypy" site/hooks
-mkdocs build --strict --config-file site/mkdocs.yaml
+mypy --strict --no-error-summary --cache-dir "$tools/cache/mypy" hack/site/hooks
+mkdocs build --strict --config-file hack/site/mkdocs.yaml
 echo "To read the site, run: $tools/bin/python -m http.server --bind 127.0.0.1 --directory artifacts/site"

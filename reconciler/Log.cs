@@ -1,8 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
-
 namespace GitOpsKafka.Reconciler;
 
 internal static partial class Log

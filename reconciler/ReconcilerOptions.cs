@@ -1,6 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Reconciler;
 

@@ -1,11 +1,8 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Observers;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Clients.Observers;
+using GitOpsKafka.Clients.Tracing;
+using GitOpsKafka.Core.EventClusters;
 using GitOpsKafka.Reconciler.EventClusters;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Git;
@@ -13,7 +10,6 @@ using GitOpsKafka.Reconciler.Hooks;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Reconciler.Sources;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Reconciler;
 

@@ -1,4 +1,3 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Hooks;

@@ -1,5 +1,3 @@
-using GitOpsKafka.Adapters.Hosting;
-
 namespace GitOpsKafka.Reconciler;
 
 /// <summary>The keys that configure only the reconciler's own repository, and never a GitSource.</summary>

@@ -1,4 +1,3 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Webhook.Serving;
 
 namespace GitOpsKafka.Webhook;

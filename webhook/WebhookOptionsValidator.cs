@@ -1,7 +1,5 @@
 using System.Net;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Webhook.Certificates;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Webhook;
 

@@ -1,6 +1,6 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Kubernetes;
 using GitOpsKafka.Webhook.Admission;
 using GitOpsKafka.Webhook.Auditing;
 using GitOpsKafka.Webhook.Certificates;
@@ -8,7 +8,6 @@ using GitOpsKafka.Webhook.Certificates.SelfManaged;
 using GitOpsKafka.Webhook.Serving;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Options;
 using OpenTelemetry.Metrics;
 
 namespace GitOpsKafka.Webhook;

@@ -1,5 +1,3 @@
-using GitOpsKafka.Adapters.Hosting;
-
 namespace GitOpsKafka.Webhook;
 
 internal static class WebhookSwitches

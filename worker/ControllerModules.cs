@@ -1,28 +1,23 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Controllers.Backups;
-using GitOpsKafka.Controllers.Clusters;
-using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Controllers.Clusters.Health;
-using GitOpsKafka.Controllers.Clusters.Lag;
-using GitOpsKafka.Controllers.Connect;
-using GitOpsKafka.Controllers.Connectors;
-using GitOpsKafka.Controllers.ExternalClusters;
-using GitOpsKafka.Controllers.ExternalServices;
-using GitOpsKafka.Controllers.Groups;
-using GitOpsKafka.Controllers.Karapace;
-using GitOpsKafka.Controllers.Migrations;
-using GitOpsKafka.Controllers.Mirrors;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Controllers.Schemas;
-using GitOpsKafka.Controllers.Sources;
-using GitOpsKafka.Controllers.Topics;
-using GitOpsKafka.Controllers.Undeclared;
-using GitOpsKafka.Controllers.Users;
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Worker.Backups;
+using GitOpsKafka.Worker.Clusters;
+using GitOpsKafka.Worker.Clusters.Certificates;
+using GitOpsKafka.Worker.Clusters.Health;
+using GitOpsKafka.Worker.Clusters.Lag;
+using GitOpsKafka.Worker.Connect;
+using GitOpsKafka.Worker.Connectors;
+using GitOpsKafka.Worker.ExternalClusters;
+using GitOpsKafka.Worker.ExternalServices;
+using GitOpsKafka.Worker.Groups;
+using GitOpsKafka.Worker.Karapace;
+using GitOpsKafka.Worker.Migrations;
+using GitOpsKafka.Worker.Mirrors;
+using GitOpsKafka.Worker.Schemas;
+using GitOpsKafka.Worker.Sources;
+using GitOpsKafka.Worker.Topics;
+using GitOpsKafka.Worker.Undeclared;
+using GitOpsKafka.Worker.Users;
 
-namespace GitOpsKafka.Controllers;
+namespace GitOpsKafka.Worker;
 
 /// <summary>The list of the modules: what a worker runs, and what observes their servers.</summary>
 public static class ControllerModules

@@ -1,9 +1,4 @@
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Controllers;
+namespace GitOpsKafka.Worker;
 
 /// <summary>Logs the retried failures of one activity. A repetition is logged once per hour. Thread-safe.</summary>
 /// <param name="activity">The words between "Failed to" and the object, such as <c>tear down</c>.</param>

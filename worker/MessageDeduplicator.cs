@@ -1,7 +1,4 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Controllers;
+namespace GitOpsKafka.Worker;
 
 /// <summary>
 /// Suppresses repeated messages about an object, so that each reason is reported once instead of in every pass. A

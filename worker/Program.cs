@@ -1,5 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Rendering;
 using GitOpsKafka.Worker.Downloads;
 
 namespace GitOpsKafka.Worker;

@@ -1,7 +1,6 @@
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Adapters.Hosting;
 
-namespace GitOpsKafka.Controllers;
+namespace GitOpsKafka.Worker;
 
 /// <summary>Configures the identity, the timeouts and the scans of this worker.</summary>
 public sealed class WorkerOptions

@@ -1,6 +1,3 @@
-using GitOpsKafka.Controllers;
-using Microsoft.Extensions.Options;
-
 namespace GitOpsKafka.Worker;
 
 [OptionsValidator]

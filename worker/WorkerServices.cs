@@ -1,14 +1,11 @@
-using GitOpsKafka.Adapters.AuditCheckpoints;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Controllers;
-using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Clients.AuditCheckpoints;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Clients.Tracing;
 using GitOpsKafka.Worker.Consuming;
 using GitOpsKafka.Worker.EventClusters;
 using GitOpsKafka.Worker.Setup;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Worker;
 

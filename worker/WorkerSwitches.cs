@@ -1,7 +1,5 @@
-using GitOpsKafka.Adapters.AuditCheckpoints;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Controllers;
+using GitOpsKafka.Clients.AuditCheckpoints;
+using GitOpsKafka.Clients.Bus.Publishing;
 using GitOpsKafka.Worker.Setup;
 
 namespace GitOpsKafka.Worker;

@@ -121,12 +121,12 @@ jobs:
       - uses: actions/checkout@df4cb1c069e1874edd31b4311f1884172cec0e10 # v6.0.3
         with:
           persist-credentials: false
-      - run: ./release.sh image
+      - run: hack/release.sh image
       - name: Run the demo, Kustomize and Helm in the image
         env:
           ARCHITECTURE: ${{ matrix.architecture }}
         run: |
-          image=gitopskafka:$(./release.sh --version)-$ARCHITECTURE
+          image=gitopskafka:$(hack/release.sh --version)-$ARCHITECTURE
           docker run --rm "$image" /app/gitopskafka.dll demo
           docker run --rm --entrypoint kustomize "$image" version
           docker run --rm --entrypoint helm "$image" version
@@ -152,7 +152,7 @@ jobs:
       - name: Check the version
         id: version
         run: |
-          version=$(./release.sh --version)
+          version=$(hack/release.sh --version)
           if [ "$GITHUB_REF_TYPE" = tag ] && [ "$GITHUB_REF_NAME" != "v$version" ]; then
             echo "The tag is $GITHUB_REF_NAME, but Directory.Build.props has version $version." >&2
             exit 1
@@ -171,7 +171,7 @@ jobs:
           pattern: image-*
           merge-multiple: true
           path: artifacts/release
-      - run: micromamba run --name release ./release.sh
+      - run: micromamba run --name release hack/release.sh
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
           name: release

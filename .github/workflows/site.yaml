@@ -26,7 +26,7 @@ jobs:
         with:
           init-shell: none
           generate-run-shell: false
-      - run: ./site.sh
+      - run: hack/site.sh
         env:
           SITE_URL: ${{ vars.SITE_URL }}
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0

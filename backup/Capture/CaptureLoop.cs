@@ -1,7 +1,6 @@
-using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Capture.Monitoring;
 using GitOpsKafka.Backup.Retention;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Network;
 
 namespace GitOpsKafka.Backup.Capture;
 

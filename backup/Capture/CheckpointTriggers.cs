@@ -1,5 +1,4 @@
 using System.Threading.Channels;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Capture;
 

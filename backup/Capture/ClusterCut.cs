@@ -1,8 +1,7 @@
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol.Users;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Capture;
 
@@ -19,7 +18,7 @@ internal sealed record ClusterCut(
     IReadOnlyList<LiveQuota> Quotas
 )
 {
-    /// <summary>See <see cref="Format.Checkpoint.Unreadable"/>. Empty if ACLs and quotas were read.</summary>
+    /// <summary>See <see cref="Checkpoint.Unreadable"/>. Empty if ACLs and quotas were read.</summary>
     public IReadOnlyList<string> Unreadable { get; init; } = [];
 
     /// <summary>The included patterns for which <see cref="Topics"/> may be incomplete.</summary>
@@ -68,6 +67,6 @@ internal sealed record GroupCut(IReadOnlyDictionary<string, List<CommittedOffset
     public IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>?> Configurations { get; init; } =
         new Dictionary<string, IReadOnlyDictionary<string, string>?>();
 
-    /// <summary>See <see cref="Format.Checkpoint.UnreadableGroups"/>. These groups cause no failure.</summary>
+    /// <summary>See <see cref="Checkpoint.UnreadableGroups"/>. These groups cause no failure.</summary>
     public IReadOnlyList<string> Unreadable { get; init; } = [];
 }

@@ -1,6 +1,6 @@
-using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Capture.Monitoring;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Capture;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.Backup.Format;
-
 namespace GitOpsKafka.Backup.Capture;
 
 /// <summary>The response to a <see cref="CopyRequest"/>. The packs are durable. Immutable.</summary>

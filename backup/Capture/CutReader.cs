@@ -1,11 +1,10 @@
 using Confluent.Kafka;
-using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Capture.Offsets;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
+using GitOpsKafka.Clients.Kafka.Records;
+using GitOpsKafka.Core.Canary;
 
 namespace GitOpsKafka.Backup.Capture;
 

@@ -1,7 +1,6 @@
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
 
 namespace GitOpsKafka.Backup.Capture;
 

@@ -1,12 +1,11 @@
 using System.Diagnostics.Metrics;
 using System.Security.Cryptography;
+using GitOpsKafka.Backup.Capture.Monitoring;
 using GitOpsKafka.Backup.Comparison;
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Repair;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Retention;
-using GitOpsKafka.Platform.BackupProtocol;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Backup.Capture;

@@ -1,6 +1,3 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup.Capture;
 
 /// <summary>The complete checkpoints that a report shows. Immutable.</summary>

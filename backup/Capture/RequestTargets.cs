@@ -1,6 +1,4 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Repair;
-using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Backup.Capture;
 

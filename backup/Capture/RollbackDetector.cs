@@ -1,8 +1,6 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Capture;
 

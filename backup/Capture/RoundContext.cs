@@ -1,6 +1,3 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Contracts;
-
 namespace GitOpsKafka.Backup.Capture;
 
 /// <summary>What all partitions of a round have in common. Immutable.</summary>

@@ -1,7 +1,5 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Backup.Capture.Offsets;
+using GitOpsKafka.Clients.Kafka.Protocol.Users;
 
 namespace GitOpsKafka.Backup.Capture;
 

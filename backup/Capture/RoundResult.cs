@@ -1,5 +1,3 @@
-using GitOpsKafka.Backup.Format;
-
 namespace GitOpsKafka.Backup.Capture;
 
 /// <summary>The checkpoint of a round, and what it means for the next round. Immutable.</summary>

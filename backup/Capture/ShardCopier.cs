@@ -1,7 +1,6 @@
-using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Capture.Monitoring;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Retention;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Capture;
 

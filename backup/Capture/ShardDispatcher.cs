@@ -1,6 +1,4 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Retention;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Capture;
 

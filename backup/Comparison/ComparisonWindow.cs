@@ -1,5 +1,3 @@
-using GitOpsKafka.Backup.Format;
-
 namespace GitOpsKafka.Backup.Comparison;
 
 /// <summary>The part of a comparison that is in memory at one time. Not thread-safe.</summary>

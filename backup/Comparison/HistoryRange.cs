@@ -1,5 +1,3 @@
-using GitOpsKafka.Backup.Format;
-
 namespace GitOpsKafka.Backup.Comparison;
 
 /// <summary>The offsets of a history that remain to be compared. Immutable.</summary>

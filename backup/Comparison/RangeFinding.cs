@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using GitOpsKafka.Backup.Format;
 
 namespace GitOpsKafka.Backup.Comparison;
 

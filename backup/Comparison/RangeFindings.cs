@@ -1,5 +1,3 @@
-using GitOpsKafka.Backup.Format;
-
 namespace GitOpsKafka.Backup.Comparison;
 
 /// <summary>Collects findings in bounded memory, and joins those that touch. Not thread-safe.</summary>

@@ -1,9 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Security.Cryptography;
-using System.Text;
 using Confluent.Kafka;
-using GitOpsKafka.Backup.Format;
 
 namespace GitOpsKafka.Backup.Comparison;
 

@@ -2,8 +2,8 @@ using System.Diagnostics.CodeAnalysis;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Connections;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Comparison;
 

@@ -1,9 +1,7 @@
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Comparison;
 

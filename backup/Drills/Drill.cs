@@ -1,12 +1,9 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Repair;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Restore.Losses;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kafka.Records;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Backup.Drills;

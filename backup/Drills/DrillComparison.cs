@@ -1,8 +1,6 @@
 using GitOpsKafka.Backup.Comparison;
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Repair;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Drills;
 

@@ -1,8 +1,6 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Repair;
 using GitOpsKafka.Backup.Restore;
-using GitOpsKafka.Platform.BackupProtocol;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Backup.Drills;

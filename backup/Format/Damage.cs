@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup.Format;
 
 /// <summary>Creates the errors for missing and corrupt objects.</summary>

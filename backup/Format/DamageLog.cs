@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-
 namespace GitOpsKafka.Backup.Format;
 
 /// <summary>Keeps the first error of each damaged object that a reader has worked around. Thread-safe.</summary>

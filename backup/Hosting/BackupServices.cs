@@ -1,7 +1,7 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Capture;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Backup.Capture.Monitoring;
+using GitOpsKafka.Clients.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;

@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Clients.Hosting;
 
 namespace GitOpsKafka.Backup.Hosting;
 

@@ -1,7 +1,7 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Capture;
+using GitOpsKafka.Backup.Capture.Monitoring;
 using GitOpsKafka.Backup.Repair;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Hosting;
 
 namespace GitOpsKafka.Backup.Hosting;
 

@@ -1,8 +1,6 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Drills;
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Repair;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Hosting;
 
 namespace GitOpsKafka.Backup.Hosting;
 

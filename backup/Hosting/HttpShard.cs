@@ -1,9 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
-using System.Text.Json;
 using GitOpsKafka.Backup.Capture;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Network;
 
 namespace GitOpsKafka.Backup.Hosting;
 

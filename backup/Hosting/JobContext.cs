@@ -1,5 +1,4 @@
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Platform.BackupProtocol;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 

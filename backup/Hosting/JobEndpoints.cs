@@ -1,6 +1,5 @@
-using System.Text.Json;
 using GitOpsKafka.Backup.Capture;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Backup.Capture.Monitoring;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Hosting;
 

@@ -1,7 +1,3 @@
-using System.Globalization;
-using System.Text.Json;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Backup.Hosting;

@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Backup.Capture;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Backup.Capture.Monitoring;
 
 namespace GitOpsKafka.Backup.Hosting;
 

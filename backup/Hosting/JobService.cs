@@ -1,5 +1,6 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Capture;
+using GitOpsKafka.Backup.Capture.Monitoring;
+using GitOpsKafka.Clients.Hosting;
 using Microsoft.Extensions.Hosting;
 
 namespace GitOpsKafka.Backup.Hosting;

@@ -1,8 +1,6 @@
 using GitOpsKafka.Backup.Capture;
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Hosting;
 

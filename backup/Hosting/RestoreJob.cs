@@ -1,6 +1,5 @@
 using System.Threading.Channels;
 using GitOpsKafka.Backup.Restore;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Hosting;
 

@@ -1,11 +1,12 @@
-using System.Collections.Immutable;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Configs;
+using GitOpsKafka.Clients.Kafka.Protocol.Groups;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
+using GitOpsKafka.Clients.Kafka.Protocol.Users;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Kafka;
 

@@ -1,5 +1,4 @@
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Kafka.Connections;
 
 namespace GitOpsKafka.Backup.Kafka;
 

@@ -1,8 +1,6 @@
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Core.Connections;
 
 namespace GitOpsKafka.Backup.Kafka;
 

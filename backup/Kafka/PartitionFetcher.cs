@@ -1,8 +1,8 @@
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Kafka.Codecs;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Kafka;
 

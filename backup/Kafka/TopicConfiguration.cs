@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup.Kafka;
 
 /// <summary>The configuration of a topic. Immutable.</summary>

@@ -1,5 +1,4 @@
 using GitOpsKafka.Backup.Comparison;
-using GitOpsKafka.Backup.Format;
 
 namespace GitOpsKafka.Backup.Repair;
 

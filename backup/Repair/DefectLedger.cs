@@ -1,5 +1,4 @@
 using GitOpsKafka.Backup.Comparison;
-using GitOpsKafka.Backup.Format;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Backup.Repair;

@@ -1,6 +1,4 @@
 using GitOpsKafka.Backup.Comparison;
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Repair;
 

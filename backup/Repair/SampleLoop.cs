@@ -1,8 +1,7 @@
 using GitOpsKafka.Backup.Capture;
+using GitOpsKafka.Backup.Capture.Monitoring;
 using GitOpsKafka.Backup.Comparison;
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Platform.BackupProtocol;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Backup.Repair;

@@ -1,4 +1,3 @@
-using GitOpsKafka.Backup.Format;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Backup.Repair;

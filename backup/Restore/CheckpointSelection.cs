@@ -1,7 +1,3 @@
-using System.Globalization;
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup.Restore;
 
 /// <summary>Chooses the topics of a restore, and the checkpoint of each one. Immutable.</summary>

@@ -1,8 +1,3 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Rules;
-
 namespace GitOpsKafka.Backup.Restore;
 
 /// <summary>Keeps a restore within what a cluster that others share allows. Pure.</summary>

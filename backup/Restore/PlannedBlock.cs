@@ -1,7 +1,5 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore.Losses;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Restore;
 

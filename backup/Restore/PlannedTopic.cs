@@ -1,7 +1,5 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore.Expiration;
 using GitOpsKafka.Backup.Restore.Losses;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Restore;
 

@@ -1,7 +1,5 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Records;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Restore;
 

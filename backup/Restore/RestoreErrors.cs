@@ -1,9 +1,6 @@
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Clients.Kafka.Calls;
 
 namespace GitOpsKafka.Backup.Restore;
 

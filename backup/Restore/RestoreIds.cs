@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Backup.Restore;
 

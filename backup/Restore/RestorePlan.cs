@@ -1,6 +1,3 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup.Restore;
 
 /// <summary>What a restore would write, as far as the store alone determines it. Immutable.</summary>

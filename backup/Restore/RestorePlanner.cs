@@ -1,8 +1,6 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore.Expiration;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Restore.Losses;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Restore;
 

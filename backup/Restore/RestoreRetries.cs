@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.BackupProtocol;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Backup.Restore;

@@ -1,8 +1,6 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Restore.Losses;
-using GitOpsKafka.Platform.BackupProtocol;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Backup.Restore;

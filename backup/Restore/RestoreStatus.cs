@@ -1,5 +1,4 @@
 using GitOpsKafka.Backup.Restore.Records;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Restore;
 

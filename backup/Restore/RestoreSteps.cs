@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Restore.Losses;
 using GitOpsKafka.Backup.Restore.Records;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore;
 

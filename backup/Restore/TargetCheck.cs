@@ -1,12 +1,10 @@
 using Confluent.Kafka;
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Expiration;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Restore.Schemas;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore;
 

@@ -1,8 +1,7 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore;
 

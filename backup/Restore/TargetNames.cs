@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Core.Canary;
 
 namespace GitOpsKafka.Backup.Restore;
 

@@ -1,12 +1,9 @@
-using System.Globalization;
-using GitOpsKafka.Backup.Format;
-
 namespace GitOpsKafka.Backup.Restore;
 
 /// <summary>Computes the configuration of a target topic during and after a restore. Pure.</summary>
 internal static class TopicConfigs
 {
-    /// <summary>The values of <see cref="Platform.BackupProtocol.RestoreSettings.Compression"/>.</summary>
+    /// <summary>The values of <see cref="RestoreSettings.Compression"/>.</summary>
     public static readonly string[] Codecs = ["gzip", "snappy", "lz4", "zstd"];
 
     /// <summary>The limits on timestamps from Kafka 3.6 on (KIP-937).</summary>

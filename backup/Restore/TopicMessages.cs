@@ -1,6 +1,7 @@
 using Confluent.Kafka;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore;
 

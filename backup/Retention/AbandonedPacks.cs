@@ -1,5 +1,3 @@
-using GitOpsKafka.Backup.Format;
-
 namespace GitOpsKafka.Backup.Retention;
 
 /// <summary>Deletes the packs of rounds that stored no checkpoint, so that repeated failures fill no store.</summary>

@@ -1,5 +1,3 @@
-using GitOpsKafka.Backup.Format;
-
 namespace GitOpsKafka.Backup.Retention;
 
 /// <summary>Writes catalogs for the checkpoints that have none. A damaged checkpoint stays unfolded.</summary>

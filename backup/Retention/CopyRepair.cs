@@ -1,5 +1,3 @@
-using GitOpsKafka.Backup.Format;
-
 namespace GitOpsKafka.Backup.Retention;
 
 /// <summary>Replaces a damaged document from its copy or the reverse, and deletes the unneeded copies.</summary>

@@ -1,6 +1,3 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup.Retention;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using GitOpsKafka.Backup.Format;
-
 namespace GitOpsKafka.Backup.Retention;
 
 /// <summary>The result of one run of <see cref="BackupRetention"/>. Immutable.</summary>

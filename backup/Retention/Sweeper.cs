@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Backup.Format;
 
 namespace GitOpsKafka.Backup.Retention;
 

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Storage;
 

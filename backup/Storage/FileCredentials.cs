@@ -1,5 +1,4 @@
 using Amazon.Runtime;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Storage;
 

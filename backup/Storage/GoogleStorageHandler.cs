@@ -1,5 +1,5 @@
 using Amazon.Runtime;
-using GitOpsKafka.Kafka.Connections.Tokens;
+using GitOpsKafka.Clients.Kafka.Connections.Tokens;
 
 namespace GitOpsKafka.Backup.Storage;
 

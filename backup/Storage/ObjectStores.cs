@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup.Storage;
 
 /// <summary>Opens object stores, and checks that they can hold a backup.</summary>

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Security.Authentication;
 using Amazon.Runtime;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Storage;
 

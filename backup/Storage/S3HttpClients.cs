@@ -1,8 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Amazon.Runtime;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Network;
 
 namespace GitOpsKafka.Backup.Storage;
 

@@ -8,8 +8,7 @@ using Amazon.Runtime;
 using Amazon.Runtime.Credentials;
 using Amazon.S3;
 using Amazon.S3.Model;
-using GitOpsKafka.Platform.BackupProtocol;
-using S3Location = GitOpsKafka.Platform.BackupProtocol.S3Location;
+using S3Location = GitOpsKafka.Core.BackupProtocol.S3Location;
 
 namespace GitOpsKafka.Backup.Storage;
 

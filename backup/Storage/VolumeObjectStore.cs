@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Storage;
 

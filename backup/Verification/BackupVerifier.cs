@@ -1,7 +1,5 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Repair;
 using GitOpsKafka.Backup.Retention;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Verification;
 

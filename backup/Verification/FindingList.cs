@@ -1,5 +1,3 @@
-using GitOpsKafka.Backup.Format;
-
 namespace GitOpsKafka.Backup.Verification;
 
 /// <summary>Collects the first problem and all affected topics of each damaged object. Not thread-safe.</summary>

@@ -1,5 +1,3 @@
-using GitOpsKafka.Backup.Format;
-
 namespace GitOpsKafka.Backup.Verification;
 
 /// <summary>Checks the retained packs of each segment. Not thread-safe.</summary>

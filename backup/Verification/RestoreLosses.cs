@@ -1,6 +1,4 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Verification;
 

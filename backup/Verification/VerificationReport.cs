@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup.Verification;
 
 /// <summary>The result of a verification. Immutable.</summary>

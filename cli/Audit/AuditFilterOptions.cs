@@ -1,7 +1,5 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Commands;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Audit;
 

@@ -1,8 +1,6 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Network;
 using GitOpsKafka.Queries.Audit;
 using k8s.Exceptions;
 using YamlDotNet.Core;

@@ -1,12 +1,9 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Demo.Remote;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Bus;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.Sources;
-using GitOpsKafka.Standalone.Demo.Remote;
 using k8s.Exceptions;
 using YamlDotNet.Core;
 

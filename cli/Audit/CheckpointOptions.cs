@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using System.CommandLine;
-using System.Text.Json;
-using GitOpsKafka.Adapters.AuditCheckpoints;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Clients.AuditCheckpoints;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Audit;

@@ -1,10 +1,7 @@
 using System.Collections.Frozen;
 using System.Net;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Kafka.Connections;
 using GitOpsKafka.Queries.Audit;
 using Microsoft.Extensions.Configuration;
 

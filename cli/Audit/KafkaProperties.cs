@@ -1,7 +1,5 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections;
+using GitOpsKafka.Clients.Kafka.Connections;
 
 namespace GitOpsKafka.Cli.Audit;
 

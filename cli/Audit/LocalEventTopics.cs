@@ -1,9 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Cli.Run;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Cli.Run.Commands;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Leases;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Audit;

@@ -1,10 +1,6 @@
 using System.Net;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Certificates;
 using GitOpsKafka.Worker;
 using Microsoft.Extensions.Configuration;
 

@@ -1,8 +1,5 @@
 using System.Net;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Cli.Install;
 
 namespace GitOpsKafka.Cli.Audit;
 

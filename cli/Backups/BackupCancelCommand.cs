@@ -1,7 +1,6 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Restore.Journal;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 
 namespace GitOpsKafka.Cli.Backups;
 

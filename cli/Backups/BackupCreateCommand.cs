@@ -1,11 +1,8 @@
 using System.CommandLine;
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Rules;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Core.Balancing;
 
 namespace GitOpsKafka.Cli.Backups;
 

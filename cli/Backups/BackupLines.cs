@@ -1,8 +1,7 @@
 using GitOpsKafka.Backup.Verification;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Balancing;
 
 namespace GitOpsKafka.Cli.Backups;
 

@@ -1,5 +1,5 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Backup.Format.Checkpoints;
+using GitOpsKafka.Core.BackupProtocol;
 
 namespace GitOpsKafka.Cli.Backups;
 

@@ -1,10 +1,9 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 
 namespace GitOpsKafka.Cli.Backups;
 

@@ -3,7 +3,7 @@ using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Queries;
 
 namespace GitOpsKafka.Cli.Backups;

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Verification;

@@ -1,8 +1,10 @@
 using GitOpsKafka.Backup.Capture;
+using GitOpsKafka.Backup.Capture.Monitoring;
+using GitOpsKafka.Backup.Capture.Offsets;
 using GitOpsKafka.Backup.Comparison;
-using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Checkpoints;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 
 namespace GitOpsKafka.Cli.Backups;
 

@@ -1,5 +1,5 @@
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 
 namespace GitOpsKafka.Cli.Backups;
 

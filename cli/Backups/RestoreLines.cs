@@ -1,8 +1,7 @@
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Balancing;
 using GitOpsKafka.Queries;
 
 namespace GitOpsKafka.Cli.Backups;

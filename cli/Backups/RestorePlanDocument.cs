@@ -1,5 +1,5 @@
 using GitOpsKafka.Backup.Restore;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 
 namespace GitOpsKafka.Cli.Backups;
 

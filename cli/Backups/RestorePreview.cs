@@ -1,10 +1,8 @@
-using System.Globalization;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Losses;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Kinds.Backups;
 
 namespace GitOpsKafka.Cli.Backups;
 

@@ -1,15 +1,11 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
+using GitOpsKafka.Cli.Demo.Remote;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Standalone.Demo.Remote;
+using GitOpsKafka.Core.Kinds.Backups;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
 
 namespace GitOpsKafka.Cli.Backups;
 

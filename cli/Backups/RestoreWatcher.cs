@@ -2,7 +2,7 @@ using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Cli.Backups;

@@ -1,9 +1,7 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Comparison;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Backups;
 

@@ -1,11 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups;
 
 namespace GitOpsKafka.Cli.Backups;
 

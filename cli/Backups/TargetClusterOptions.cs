@@ -1,10 +1,8 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Cli.Audit;
-using GitOpsKafka.Import.Live;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Cli.Import.Live;
+using GitOpsKafka.Core.BackupProtocol;
 
 namespace GitOpsKafka.Cli.Backups;
 

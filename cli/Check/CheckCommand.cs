@@ -1,8 +1,8 @@
 using System.CommandLine;
+using GitOpsKafka.Cli.Demo.Remote;
 using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Cli.Install.Commands;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Install;
-using GitOpsKafka.Standalone.Demo.Remote;
 
 namespace GitOpsKafka.Cli.Check;
 

@@ -1,6 +1,5 @@
 using System.Net;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Cli.Install;
 
 namespace GitOpsKafka.Cli.Check;
 

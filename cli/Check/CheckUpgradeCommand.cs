@@ -1,10 +1,8 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Install;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Controllers.Migrations;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Worker.Migrations;
 
 namespace GitOpsKafka.Cli.Check;
 

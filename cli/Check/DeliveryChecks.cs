@@ -1,9 +1,6 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Core.Kinds.Sources;
 
 namespace GitOpsKafka.Cli.Check;
 

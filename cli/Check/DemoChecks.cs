@@ -1,7 +1,6 @@
+using GitOpsKafka.Cli.Install;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Queries.Sources;
 
 namespace GitOpsKafka.Cli.Check;

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace GitOpsKafka.Cli.Check;
 
 /// <summary>The metrics of one pod, in the Prometheus text format. Immutable.</summary>

@@ -1,11 +1,7 @@
-using System.Text.Json;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Core.Kinds.Sources;
 
 namespace GitOpsKafka.Cli.Check;
 
@@ -144,7 +140,7 @@ internal sealed partial class PrerequisiteChecks(LiveInstallation installation, 
             );
     }
 
-    /// <summary>See <see cref="Platform.Planning.StuckRollout"/>.</summary>
+    /// <summary>See <see cref="StuckRollout"/>.</summary>
     [GeneratedRegex(@"^v?1\.35\.[0-3]\b")]
     private static partial Regex StuckRolloutVersionPattern();
 

@@ -1,13 +1,8 @@
-using System.Globalization;
 using System.Net;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Operations;
+using GitOpsKafka.Worker.Runner;
 
 namespace GitOpsKafka.Cli.Clusters;
 

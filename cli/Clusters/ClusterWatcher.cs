@@ -1,7 +1,3 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Cli.Clusters;

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Clusters;
 

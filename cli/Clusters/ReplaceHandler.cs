@@ -1,15 +1,9 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Healing;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Healing;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
 using GitOpsKafka.Queries;
+using GitOpsKafka.Worker.Runner;
 
 namespace GitOpsKafka.Cli.Clusters;
 

@@ -1,11 +1,7 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Healing;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Healing;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
+using GitOpsKafka.Worker.Clusters;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Cli.Clusters;

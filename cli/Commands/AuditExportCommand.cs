@@ -1,6 +1,5 @@
 using System.CommandLine;
 using GitOpsKafka.Cli.Audit;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Commands;

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Commands;

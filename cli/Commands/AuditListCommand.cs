@@ -1,8 +1,6 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Commands;

@@ -1,8 +1,6 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Audit;
 

@@ -1,9 +1,6 @@
 using System.CommandLine;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Commands;

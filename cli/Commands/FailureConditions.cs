@@ -1,8 +1,6 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Approvals;
 
 namespace GitOpsKafka.Cli.Commands;
 

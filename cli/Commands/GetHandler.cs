@@ -1,12 +1,5 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 using GitOpsKafka.Queries.Resources;
 using GitOpsKafka.Queries.Sources;
 

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Cli.Commands;
 
 /// <summary>The arguments of <c>get</c>. Immutable.</summary>

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.CrdSchemas;
 
 namespace GitOpsKafka.Cli.Commands;
 

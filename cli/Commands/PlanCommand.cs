@@ -1,9 +1,8 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Observers;
+using GitOpsKafka.Clients.Observers;
 
 namespace GitOpsKafka.Cli.Commands;
 

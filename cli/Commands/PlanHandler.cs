@@ -1,10 +1,7 @@
 using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Plans;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Outlines;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Planning.Outlines;
 
 namespace GitOpsKafka.Cli.Commands;
 

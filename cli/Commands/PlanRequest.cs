@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Clients.PortForwarding;
 using GitOpsKafka.Reconciler.Rendering;
 
 namespace GitOpsKafka.Cli.Commands;

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.CrdSchemas;
 
 namespace GitOpsKafka.Cli.Commands;
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Commands;
 

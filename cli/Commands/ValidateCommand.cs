@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Desired;
+using GitOpsKafka.Cli.Install;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Commands;
 

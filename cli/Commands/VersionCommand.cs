@@ -1,8 +1,7 @@
 using System.CommandLine;
 using System.Runtime.InteropServices;
+using GitOpsKafka.Cli.Install;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Commands;
 

@@ -1,10 +1,7 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Operations;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Connectors;
 
 namespace GitOpsKafka.Cli.Connectors;
 

@@ -1,10 +1,7 @@
 using System.CommandLine;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Topics.Templates;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Topics.Templates;
+using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Queries.Topics;
 
 namespace GitOpsKafka.Cli.Create;

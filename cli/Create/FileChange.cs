@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Cli.Create;
 
 /// <summary>The new content of the file that has a manifest.</summary>

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
 
 namespace GitOpsKafka.Cli.Create;

@@ -1,7 +1,4 @@
-using System.Text;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Desired;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Rendering;
 
 namespace GitOpsKafka.Cli.Create;

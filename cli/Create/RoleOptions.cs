@@ -1,6 +1,5 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Kinds.Topics.Templates;
+using GitOpsKafka.Core.Kinds.Topics.Templates;
 
 namespace GitOpsKafka.Cli.Create;
 

@@ -1,9 +1,4 @@
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Desired;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Rendering;
 

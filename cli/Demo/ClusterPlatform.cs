@@ -1,13 +1,10 @@
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Clients.PortForwarding;
 using GitOpsKafka.Reconciler.Loop;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-namespace GitOpsKafka.Standalone.Demo;
+namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>
 /// Runs the demo on a real Kubernetes cluster with real brokers, in a dedicated namespace. The demo connects to the

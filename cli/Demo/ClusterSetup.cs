@@ -1,10 +1,6 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Standalone.Demo;
+namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>
 /// Creates the prerequisites of the demo on a real Kubernetes cluster, and deletes them afterward. Not thread-safe.

@@ -1,10 +1,8 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Clients.Bus.Reading;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Audit;
 
-namespace GitOpsKafka.Standalone.Demo;
+namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>
 /// The last step of the demo. It shows that the audit log is complete and that tampering is detected.

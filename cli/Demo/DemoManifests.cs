@@ -1,7 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Standalone.Demo;
+namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>Generates the manifests that the demo commits. Immutable.</summary>
 /// <param name="NodeSpec">The fields that controllers and brokers share, as entries of a YAML flow mapping.</param>

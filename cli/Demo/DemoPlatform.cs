@@ -1,14 +1,14 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Cli.Run;
+using GitOpsKafka.Cli.Run.Broker;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Bus.Reading;
 using GitOpsKafka.Reconciler.Loop;
-using GitOpsKafka.Standalone.Broker;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Standalone.Demo;
+namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>
 /// The environment of the demo: a Git repository in a temporary folder, an in-memory broker for the event topic,

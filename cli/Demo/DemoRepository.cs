@@ -1,7 +1,7 @@
-using System.Collections.Immutable;
 using LibGit2Sharp;
+using Commit = LibGit2Sharp.Commit;
 
-namespace GitOpsKafka.Standalone.Demo;
+namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>A real Git repository in a temporary folder. Not thread-safe.</summary>
 internal sealed class DemoRepository : IDisposable

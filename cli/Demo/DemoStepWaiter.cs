@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Standalone.Demo;
+namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>Waits for the expected results of a demo step, and fails the demo after a timeout.</summary>
 internal sealed class DemoStepWaiter(DemoPlatform platform, IDemoTimeline timeline, CancellationToken cancellationToken)

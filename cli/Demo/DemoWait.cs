@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace GitOpsKafka.Standalone.Demo;
+namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>Polls a condition, and fails the demo if it does not become true in time.</summary>
 internal static class DemoWait

@@ -1,17 +1,13 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Simulation.Connect;
-using GitOpsKafka.Simulation.Kafka;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Nodes;
+using GitOpsKafka.Cli.Simulation.Connect;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Nodes;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using GitOpsKafka.Webhook.Admission;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Standalone.Demo;
+namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>Runs the demo on in-memory Kubernetes and Kafka, with the real webhook code for admission.</summary>
 internal class EmbeddedPlatform : DemoPlatform

@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Audit;
 
-namespace GitOpsKafka.Standalone.Demo;
+namespace GitOpsKafka.Cli.Demo;
 
 /// <summary>Shows the progress of the demo to the user, together with the events of the audit log.</summary>
 internal interface IDemoTimeline

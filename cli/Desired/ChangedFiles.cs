@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
 
 namespace GitOpsKafka.Cli.Desired;

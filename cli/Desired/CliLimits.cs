@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Cli.Desired;

@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
 using LibGit2Sharp;
 using Commit = LibGit2Sharp.Commit;
-using PlannedCommit = GitOpsKafka.Platform.Planning.Commit;
+using PlannedCommit = GitOpsKafka.Core.Planning.Commits.Commit;
 
 namespace GitOpsKafka.Cli.Desired;
 
@@ -97,7 +93,7 @@ internal sealed class CommittedFiles(
     /// <summary>Selects a commit that was selected before.</summary>
     public void MoveTo(string sha) => _commit = repository.Lookup<Commit>(sha);
 
-    /// <exception cref="Platform.Ports.DesiredSourceException">The commit lacks one of the folders.</exception>
+    /// <exception cref="DesiredSourceException">The commit lacks one of the folders.</exception>
     public ManifestInput Read(CancellationToken cancellationToken) => Read(paths, cancellationToken);
 
     /// <summary>Reads the folders that the commit has. A missing folder contains no resources yet.</summary>

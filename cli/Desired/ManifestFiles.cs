@@ -1,5 +1,3 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Rendering;

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Rendering;
 

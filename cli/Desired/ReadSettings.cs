@@ -1,6 +1,3 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Rendering;

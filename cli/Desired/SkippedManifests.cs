@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
-using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Git.History;
 using LibGit2Sharp;
 using Commit = LibGit2Sharp.Commit;
 

@@ -1,8 +1,7 @@
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Core.Kinds;
 using LibGit2Sharp;
-using Commit = GitOpsKafka.Platform.Planning.Commit;
+using Commit = GitOpsKafka.Core.Planning.Commits.Commit;
 
 namespace GitOpsKafka.Cli.Desired;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Core.CrdSchemas;
 
 namespace GitOpsKafka.Cli.Docs;
 

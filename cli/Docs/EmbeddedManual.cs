@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Cli.Docs;
 
 /// <summary>Reads the Markdown pages of <c>docs</c> that the CLI embeds. Thread-safe.</summary>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Queries.Diagnosis;
 
 namespace GitOpsKafka.Cli.Docs;

@@ -1,13 +1,10 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Writing;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Import.Writing;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Core.Kinds.Schemas;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Users;
 
-namespace GitOpsKafka.Import;
+namespace GitOpsKafka.Cli.Import;
 
 /// <summary>A topic, user, subject or connector, whatever its resource and its file are called. Immutable.</summary>
 /// <param name="Server">The resource of the cluster, registry or Connect cluster.</param>

@@ -1,12 +1,6 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Import.Writing;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Import.Writing;
 
-namespace GitOpsKafka.Import;
+namespace GitOpsKafka.Cli.Import;
 
 /// <summary>
 /// The manifests that the output directory contains before an import. They reveal what has disappeared from a server,

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Import;
+namespace GitOpsKafka.Cli.Import;
 
 /// <summary>Collects what a source has converted. Not thread-safe.</summary>
 internal sealed class ImportResult

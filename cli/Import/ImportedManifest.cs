@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Import;
+namespace GitOpsKafka.Cli.Import;
 
 /// <summary>A resource to write. Its spec must not be modified after the source has returned it.</summary>
 /// <param name="Name">A valid resource name. <see cref="ResourceNames"/> derives one from any text.</param>

@@ -1,13 +1,10 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Writing;
-using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Import.Writing;
+using GitOpsKafka.Core.Kinds.Clusters.Quotas;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.Karapace.RestProxies;
+using GitOpsKafka.Core.Kinds.Users;
 
-namespace GitOpsKafka.Import;
+namespace GitOpsKafka.Cli.Import;
 
 /// <summary>Adds to an imported manifest the parts of the existing one that no server can report. Pure.</summary>
 internal static class ManifestMerger

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Import;
+namespace GitOpsKafka.Cli.Import;
 
 /// <summary>
 /// An object that has a manifest in the output directory, but that the server does not report. Immutable. The property

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Import;
+namespace GitOpsKafka.Cli.Import;
 
 /// <summary>An instruction for the user. Immutable. The property names are a stable interface.</summary>
 /// <param name="Text">One or more complete sentences.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Import;
+namespace GitOpsKafka.Cli.Import;
 
 /// <summary>
 /// Something that exists in the source, but not in the manifests. Immutable. The property names are a stable interface.

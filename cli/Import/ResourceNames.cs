@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Import;
+namespace GitOpsKafka.Cli.Import;
 
 /// <summary>Derives Kubernetes names from the names of topics, principals, subjects and connectors. Pure.</summary>
 internal static partial class ResourceNames

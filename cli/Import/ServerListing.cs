@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Import;
+namespace GitOpsKafka.Cli.Import;
 
 /// <summary>The names of all objects of one kind that a server has reported. Immutable.</summary>
 /// <param name="Server">The resource of the server.</param>

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Import;
+namespace GitOpsKafka.Cli.Import;
 
 /// <summary>Recognizes the topics that a Kafka Streams application creates and deletes itself. Pure.</summary>
 internal static partial class StreamsTopics

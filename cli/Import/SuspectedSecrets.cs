@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Import;
+namespace GitOpsKafka.Cli.Import;
 
 /// <summary>
 /// Selects the settings whose values an import does not write. It selects more than the validation rules reject, because

@@ -1,9 +1,7 @@
 using System.CommandLine;
-using System.Text;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Import;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Import;
 
 namespace GitOpsKafka.Cli.Init;
 

@@ -1,6 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Core.CrdSchemas;
 
 namespace GitOpsKafka.Cli.Init;
 

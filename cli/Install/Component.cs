@@ -1,12 +1,6 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using System.Net;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Status;
 
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>
 /// One of the three processes of an installation. Every installation method uses these names. Immutable.

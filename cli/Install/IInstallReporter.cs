@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>Tells the user what an installation does. Notes and warnings are not part of its result.</summary>
 internal interface IInstallReporter

@@ -1,12 +1,6 @@
 using System.Buffers;
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>
 /// Renders the objects of an installation. The program embeds the CRDs, the admission policies and

@@ -1,7 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>The values that the user passed. A value that is null keeps its installed value. Immutable.</summary>
 /// <param name="Settings">The configuration keys to change, in order. An empty value removes a key.</param>

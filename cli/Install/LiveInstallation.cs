@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using System.Net;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>Reads the installation in one namespace, and the resources that it manages.</summary>
 internal sealed class LiveInstallation(IKubernetesApi api, string installNamespace)

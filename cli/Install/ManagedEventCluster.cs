@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.EventClusters;
 
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>Observes the Kafka cluster that an installation provisions for its own event topic.</summary>
 internal static class ManagedEventCluster

@@ -1,9 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>Applies and deletes objects, and prints the name of each object that changed. Not thread-safe.</summary>
 internal sealed class ObjectWriter(IKubernetesApi api, IInstallReporter console)

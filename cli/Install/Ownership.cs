@@ -1,7 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>
 /// Keeps the CLI from changing an installation that another tool manages. The CLI does not know the configuration of

@@ -1,6 +1,6 @@
 using System.Reflection;
 
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>The version of this program, as recorded by the build.</summary>
 internal static class ProductVersion

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>The state of something that a command waits for or checks. Immutable.</summary>
 /// <param name="Remedy">What to do if the state does not change; empty if the state is ready.</param>

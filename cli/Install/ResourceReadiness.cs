@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Queries.Resources;
 
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>Derives the readiness of GitOpsKafka resources from their status. Pure.</summary>
 internal static class ResourceReadiness

@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Resources;
 
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>Derives from the status of a GitSource whether the reconciler can use its repository. Pure.</summary>
 internal static class SourceReadiness

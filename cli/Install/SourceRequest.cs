@@ -1,16 +1,9 @@
-using System.Text;
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Sources;
 
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>
 /// The repository that the user passed. An optional value that is null keeps its installed value, and an empty string

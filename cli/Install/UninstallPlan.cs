@@ -1,12 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Sources;
 
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>What an uninstall deletes in addition to GitOpsKafka itself. Immutable.</summary>
 internal sealed record UninstallScope(bool DeletesResources, bool DeletesNamespace, bool DeletesCrds)

@@ -1,11 +1,6 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Sources;
 
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>
 /// Deletes the objects of an <see cref="UninstallPlan"/>. A command that was interrupted can be run again. Each

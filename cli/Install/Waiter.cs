@@ -1,9 +1,6 @@
 using System.Net;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Install;
+namespace GitOpsKafka.Cli.Install;
 
 /// <summary>
 /// Polls until a step is ready, and prints each change of its state. All steps share one timeout, which starts when the

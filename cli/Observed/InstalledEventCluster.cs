@@ -1,11 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Core.EventClusters;
 using Microsoft.Extensions.Configuration;
 
 namespace GitOpsKafka.Cli.Observed;

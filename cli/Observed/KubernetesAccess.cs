@@ -1,5 +1,4 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kubernetes;
 
 namespace GitOpsKafka.Cli.Observed;
 

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Cli.Observed;
 

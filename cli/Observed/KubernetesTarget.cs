@@ -1,5 +1,3 @@
-using GitOpsKafka.Adapters.Hosting;
-
 namespace GitOpsKafka.Cli.Observed;
 
 /// <summary>Identifies a Kubernetes API server. Immutable.</summary>

@@ -1,9 +1,5 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Core.Kinds;
 
 namespace GitOpsKafka.Cli.Observed;
 

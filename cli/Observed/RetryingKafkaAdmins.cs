@@ -1,8 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Bus;
 
 namespace GitOpsKafka.Cli.Observed;
 

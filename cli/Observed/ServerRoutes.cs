@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Clients.PortForwarding;
 
 namespace GitOpsKafka.Cli.Observed;
 

@@ -1,7 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
 namespace GitOpsKafka.Cli.Offline;
 
 /// <summary>Plans one revision against another that is assumed to be live.</summary>

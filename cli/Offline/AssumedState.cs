@@ -1,14 +1,6 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Nodes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Nodes;
+using GitOpsKafka.Core.Kinds;
 
 namespace GitOpsKafka.Cli.Offline;
 

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Cli.Desired;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using LibGit2Sharp;
 
 namespace GitOpsKafka.Cli.Offline;

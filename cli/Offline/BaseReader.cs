@@ -1,9 +1,5 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Desired;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rules;
 using LibGit2Sharp;
 
 namespace GitOpsKafka.Cli.Offline;

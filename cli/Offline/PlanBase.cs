@@ -1,5 +1,4 @@
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Cli.Offline;
 

@@ -1,9 +1,6 @@
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Policies;
 
 namespace GitOpsKafka.Cli.Offline;
 

@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-
 namespace GitOpsKafka.Cli.Offline;
 
 /// <summary>

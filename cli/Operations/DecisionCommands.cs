@@ -1,9 +1,6 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Operations;
 

@@ -1,10 +1,5 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Queries.Operations;
 
 namespace GitOpsKafka.Cli.Operations;

@@ -1,11 +1,8 @@
 using System.CommandLine;
 using System.Net;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.Operations;
 

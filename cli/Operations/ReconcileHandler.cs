@@ -1,11 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.Sources;

@@ -1,11 +1,6 @@
 using System.Net;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
 
 namespace GitOpsKafka.Cli.Operations;
 

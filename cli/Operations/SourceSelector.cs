@@ -1,9 +1,5 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 using GitOpsKafka.Queries.Sources;
 
 namespace GitOpsKafka.Cli.Operations;

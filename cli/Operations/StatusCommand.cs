@@ -1,5 +1,4 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Diagnosis;
 

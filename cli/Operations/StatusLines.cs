@@ -1,5 +1,5 @@
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Sla;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.Clusters;

@@ -1,8 +1,4 @@
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Sources;
 
 namespace GitOpsKafka.Cli.Operations;

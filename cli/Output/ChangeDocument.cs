@@ -1,4 +1,3 @@
-using System.Text.Json;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Output;

@@ -1,5 +1,4 @@
-using GitOpsKafka.Adapters.AuditCheckpoints;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Clients.AuditCheckpoints;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Audit;
 

@@ -1,5 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Install;
+using GitOpsKafka.Cli.Install;
 using Spectre.Console;
 
 namespace GitOpsKafka.Cli.Output;

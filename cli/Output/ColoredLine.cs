@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Hosting;
 using Spectre.Console;
 using Spectre.Console.Rendering;
 

@@ -1,8 +1,5 @@
 using System.Text.Encodings.Web;
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Output;
 

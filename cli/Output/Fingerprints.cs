@@ -1,5 +1,4 @@
 using GitOpsKafka.Cli.Desired;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Output;
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Cli.Desired;
 
 namespace GitOpsKafka.Cli.Output;

@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Output;
 

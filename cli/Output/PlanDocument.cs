@@ -1,7 +1,5 @@
 using GitOpsKafka.Cli.Backups;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Balancing.Moves;
 
 namespace GitOpsKafka.Cli.Output;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Cli.Output;
 
 /// <summary>Adds color to the lines of <see cref="PlanPrinter"/>. Pure.</summary>

@@ -1,8 +1,5 @@
 using System.Net;
-using System.Text;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Outlines;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Planning.Outlines;
 
 namespace GitOpsKafka.Cli.Output;
 

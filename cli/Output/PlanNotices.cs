@@ -1,11 +1,7 @@
-using GitOpsKafka.Observers;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.FollowUps;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Clients.Observers;
+using GitOpsKafka.Core.Kinds.Mirrors;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Core.Planning.FollowUps;
 
 namespace GitOpsKafka.Cli.Output;
 

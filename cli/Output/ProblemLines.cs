@@ -1,5 +1,4 @@
 using GitOpsKafka.Cli.Desired;
-using GitOpsKafka.Platform.Manifests;
 
 namespace GitOpsKafka.Cli.Output;
 

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-
 namespace GitOpsKafka.Cli.Output;
 
 /// <summary>Converts live objects to the JSON form that kubectl prints. Pure.</summary>

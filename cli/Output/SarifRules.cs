@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Cli.Commands;
-using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Output;
 

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Cli.Desired;
 
 namespace GitOpsKafka.Cli.Output;

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Hosting;
-
 namespace GitOpsKafka.Cli.Output;
 
 /// <summary>A line of text whose parts each have a tone. Immutable.</summary>

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Cli.Output;

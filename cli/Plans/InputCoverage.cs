@@ -1,6 +1,5 @@
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Desired;
-using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Cli.Plans;
 

@@ -1,16 +1,11 @@
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Mirrors;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Observers;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Clients.Observers;
+using GitOpsKafka.Core.Kinds.Mirrors;
 using GitOpsKafka.Queries.Resources;
+using GitOpsKafka.Worker.Mirrors;
+using GitOpsKafka.Worker.Writes;
 
 namespace GitOpsKafka.Cli.Plans;
 

@@ -1,14 +1,8 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Cli.Offline;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Observers;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Clients.Observers;
 using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Cli.Plans;

@@ -1,6 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
 
 namespace GitOpsKafka.Cli.Rebalance;
 

@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
 
 namespace GitOpsKafka.Cli.Rebalance;
 

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using System.Globalization;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing;
 
 namespace GitOpsKafka.Cli.Rebalance;
 

@@ -1,10 +1,7 @@
 using System.CommandLine;
 using GitOpsKafka.Cli.Clusters;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Balancing;
 
 namespace GitOpsKafka.Cli.Rebalance;
 

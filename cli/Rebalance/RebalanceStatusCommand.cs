@@ -2,10 +2,9 @@ using System.CommandLine;
 using GitOpsKafka.Cli.Clusters;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Kinds.Clusters.Scaling;
 using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Cli.Rebalance;

@@ -1,6 +1,4 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Cli.Report;
 

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Queries.Usage;
 

@@ -1,13 +1,12 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Kubernetes;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Worker;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Standalone;
+namespace GitOpsKafka.Cli.Run;
 
 /// <summary>
 /// Registers the reconciler and the worker in one process, where they share one event producer. The caller registers

@@ -1,7 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Simulation;
+namespace GitOpsKafka.Cli.Simulation;
 
 /// <summary>Gives the synchronous calls of a simulated server the behavior of a real client.</summary>
 internal static class SimulatedCalls

@@ -1,7 +1,6 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Clients.PortForwarding;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History;
 

@@ -1,5 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using GitOpsKafka.Queries;
 
 namespace GitOpsKafka.Cli.Ui;

@@ -1,15 +1,13 @@
 using System.CommandLine;
 using System.Net;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Cli.Audit;
+using GitOpsKafka.Cli.Demo.Remote;
+using GitOpsKafka.Cli.Demo.Serving;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using GitOpsKafka.Queries.History;
-using GitOpsKafka.Standalone.Demo.Remote;
-using GitOpsKafka.Standalone.Demo.Serving;
 using GitOpsKafka.Ui.Hosting;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Cli.Ui;

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.CommandLine.Help;
-using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Cli.Usage;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Core.CrdSchemas;
 
 namespace GitOpsKafka.Cli.Usage;
 

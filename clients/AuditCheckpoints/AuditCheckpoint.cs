@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-
-namespace GitOpsKafka.Adapters.AuditCheckpoints;
+namespace GitOpsKafka.Clients.AuditCheckpoints;
 
 /// <summary>The statement that a worker signs: the event topic contained these chain heads. Immutable.</summary>
 /// <param name="Format">The version of the stored format.</param>

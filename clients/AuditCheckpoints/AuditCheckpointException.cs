@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.AuditCheckpoints;
+namespace GitOpsKafka.Clients.AuditCheckpoints;
 
 /// <summary>An audit checkpoint or one of its keys cannot be used. The message contains no key material.</summary>
 public sealed class AuditCheckpointException(string message, Exception? inner = null) : Exception(message, inner)

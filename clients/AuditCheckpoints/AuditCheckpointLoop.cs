@@ -1,11 +1,7 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Adapters.AuditCheckpoints;
+namespace GitOpsKafka.Clients.AuditCheckpoints;
 
 /// <summary>Signs audit checkpoints at an interval. No change waits for this loop, and no failure ends it.</summary>
 internal sealed class AuditCheckpointLoop(

@@ -1,7 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
-using Microsoft.Extensions.Options;
-
-namespace GitOpsKafka.Adapters.AuditCheckpoints;
+namespace GitOpsKafka.Clients.AuditCheckpoints;
 
 /// <summary>Configures the signed checkpoints of the audit log.</summary>
 public sealed class AuditCheckpointOptions

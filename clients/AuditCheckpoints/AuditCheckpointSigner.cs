@@ -1,10 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Adapters.AuditCheckpoints;
+namespace GitOpsKafka.Clients.AuditCheckpoints;
 
 /// <summary>
 /// Continues the stored audit checkpoint with the new records of the event topic (decision 0049). Every write is

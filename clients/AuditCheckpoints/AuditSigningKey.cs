@@ -1,13 +1,7 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Certificates;
 
-namespace GitOpsKafka.Adapters.AuditCheckpoints;
+namespace GitOpsKafka.Clients.AuditCheckpoints;
 
 /// <summary>
 /// The content of the Secret that signs audit checkpoints. It also lists the public keys that may have signed the

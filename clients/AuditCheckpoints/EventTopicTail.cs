@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Reading;
 
-namespace GitOpsKafka.Adapters.AuditCheckpoints;
+namespace GitOpsKafka.Clients.AuditCheckpoints;
 
 /// <summary>Reads the records that Kafka has committed to the event topic.</summary>
 internal interface IEventTopicTail

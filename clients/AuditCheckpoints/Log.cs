@@ -1,6 +1,4 @@
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Adapters.AuditCheckpoints;
+namespace GitOpsKafka.Clients.AuditCheckpoints;
 
 internal static partial class Log
 {

@@ -1,9 +1,6 @@
 using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Adapters.AuditCheckpoints;
+namespace GitOpsKafka.Clients.AuditCheckpoints;
 
 /// <summary>
 /// An audit checkpoint as its ConfigMap stores it. The signature covers the exact text, so that <c>openssl dgst</c>

@@ -1,18 +1,12 @@
 using System.Net.Http.Headers;
 using System.Security.Authentication;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Network;
+using GitOpsKafka.Clients.PortForwarding;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
 
-namespace GitOpsKafka.Adapters.Backups;
+namespace GitOpsKafka.Clients.Backups;
 
 /// <summary>
 /// Reaches the first pod of a backup or a restore by its DNS name or at a configured address. Thread-safe.

@@ -1,9 +1,9 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Kafka.Connections;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Kafka.Connections;
+using GitOpsKafka.Clients.PortForwarding;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>Creates the librdkafka clients for the event topic from the options. Thread-safe.</summary>
 /// <param name="endpoint">Returns the current credentials for the managed event cluster, if it is used.</param>

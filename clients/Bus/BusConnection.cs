@@ -1,7 +1,7 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.EventClusters;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.EventClusters;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>
 /// The current credentials for the managed event cluster, and the id of its topic. Neither exists when a new

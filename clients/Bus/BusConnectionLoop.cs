@@ -1,10 +1,8 @@
 using Confluent.Kafka;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.EventClusters;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>
 /// Keeps <see cref="BusConnection"/> up to date, so that a process follows a renewed certificate, a rotated CA and a

@@ -1,11 +1,8 @@
 using System.Security.Cryptography;
-using System.Text;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Kafka.Connections;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>
 /// Provides the current TLS and SASL properties of an external event topic, which change when a mounted Secret is

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>The address of the event topic's Kafka cluster and the credentials for it. Immutable.</summary>
 /// <param name="kafka">The librdkafka properties. They contain a private key, so they must never be logged.</param>

@@ -1,8 +1,7 @@
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Clients.PortForwarding;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>Configures the event topic and the connection to its Kafka cluster.</summary>
 public sealed class BusOptions

@@ -1,6 +1,6 @@
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Clients.Bus.Publishing;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>Validates each property of <see cref="BusOptions"/> against its attributes.</summary>
 [OptionsValidator]

@@ -1,12 +1,10 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Bus.Reading;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>Registers the services for the event topic with a host.</summary>
 public static class BusServices

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>Runs a client of the event topic for as long as its connection settings are current.</summary>
 internal static class ClientSession

@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.EventClusters;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>Reads the credentials for the managed event cluster from the Secrets of its users. Thread-safe.</summary>
 public static class EventClusterAccess

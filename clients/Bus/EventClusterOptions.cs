@@ -1,8 +1,8 @@
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json;
-using GitOpsKafka.Platform.EventClusters;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Core.EventClusters;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>Configures the Kafka cluster that GitOpsKafka runs for its own event topic.</summary>
 public sealed class EventClusterOptions

@@ -1,9 +1,7 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.EventClusters;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Core.EventClusters;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>Validates each property of <see cref="EventClusterOptions"/> against its attributes.</summary>
 [OptionsValidator]

@@ -1,9 +1,8 @@
-using GitOpsKafka.Platform.EventClusters;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Core.EventClusters;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>Registers the services with which a process connects to the managed event cluster.</summary>
 public static class EventClusterServices

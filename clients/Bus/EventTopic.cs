@@ -1,9 +1,8 @@
-using System.Globalization;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Bus.Publishing;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>Creates the event topic, or verifies that the existing topic retains all events. Thread-safe.</summary>
 internal static class EventTopic

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>
 /// Thrown when the event topic would not retain events. The process publishes nothing to the topic, and the events stay

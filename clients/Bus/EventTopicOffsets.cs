@@ -1,8 +1,8 @@
-using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using Confluent.Kafka;
+using GitOpsKafka.Clients.Bus.Reading;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>The offsets of the records that one partition has.</summary>
 /// <param name="End">The offset of the next record.</param>

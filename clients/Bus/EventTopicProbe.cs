@@ -1,7 +1,6 @@
 using Confluent.Kafka;
-using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>Queries the id of the event topic.</summary>
 internal interface IEventTopicProbe

@@ -1,6 +1,4 @@
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 internal static partial class Log
 {

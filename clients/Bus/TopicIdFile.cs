@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>
 /// Stores the id of the topic that a spool has sent its events to. Not thread-safe.

@@ -1,7 +1,7 @@
 using Confluent.Kafka;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus;
 
 /// <summary>
 /// Identifies and retries the Kafka errors that end without user action, such as those of a leader election.

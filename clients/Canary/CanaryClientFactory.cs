@@ -1,11 +1,8 @@
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.PortForwarding;
 
-namespace GitOpsKafka.Adapters.Canary;
+namespace GitOpsKafka.Clients.Canary;
 
 /// <summary>Creates canary clients that reach a cluster in the same way as its admin client. Thread-safe.</summary>
 /// <param name="forwarder">Null if every broker is reached directly.</param>

@@ -1,15 +1,10 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Kinds.Connect.Rendering;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Clients.Http;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Network;
+using GitOpsKafka.Clients.PortForwarding;
+using GitOpsKafka.Core.Kinds.Connect.Rendering;
 
-namespace GitOpsKafka.Adapters.Connect;
+namespace GitOpsKafka.Clients.Connect;
 
 /// <summary>
 /// Creates clients that reach the Connect workers through their Service or at a configured address. Thread-safe.

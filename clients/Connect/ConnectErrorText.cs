@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Rules;
 
-namespace GitOpsKafka.Adapters.Connect;
+namespace GitOpsKafka.Clients.Connect;
 
 /// <summary>
 /// Makes the error text of Kafka Connect safe for statuses, events, logs and plans. All such text must pass through

@@ -1,16 +1,8 @@
-using System.Collections.Immutable;
 using System.Net;
 using System.Net.Http.Json;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Clients.Http;
 
-namespace GitOpsKafka.Adapters.Connect;
+namespace GitOpsKafka.Clients.Connect;
 
 /// <summary>
 /// A client for the Kafka Connect REST API. Source: https://kafka.apache.org/documentation/#connect_rest.

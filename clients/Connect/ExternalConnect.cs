@@ -1,9 +1,6 @@
-using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Clients.Http;
 
-namespace GitOpsKafka.Adapters.Connect;
+namespace GitOpsKafka.Clients.Connect;
 
 /// <summary>Creates clients for Connect clusters that GitOpsKafka does not run.</summary>
 public static class ExternalConnect

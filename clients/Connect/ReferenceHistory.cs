@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Adapters.Connect;
+namespace GitOpsKafka.Clients.Connect;
 
 /// <summary>
 /// Remembers the connectors of one Connect cluster whose failures may quote a resolved reference. Connect keeps

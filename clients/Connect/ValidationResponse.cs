@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Adapters.Connect;
+namespace GitOpsKafka.Clients.Connect;
 
 /// <summary>Parses the response to <c>PUT /connector-plugins/CLASS/config/validate</c>. Pure.</summary>
 internal static class ValidationResponse

@@ -1,7 +1,6 @@
 using System.ComponentModel.DataAnnotations;
-using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Adapters.Faults;
+namespace GitOpsKafka.Clients.Faults;
 
 /// <summary>
 /// Configures fault injection for tests. In production these options are not set, and none of the code in this folder

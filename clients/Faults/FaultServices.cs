@@ -1,9 +1,6 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Adapters.Faults;
+namespace GitOpsKafka.Clients.Faults;
 
 /// <summary>
 /// Lets tests kill a real process at an exact write. This code is part of the product because only the process knows

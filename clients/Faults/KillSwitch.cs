@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace GitOpsKafka.Adapters.Faults;
+namespace GitOpsKafka.Clients.Faults;
 
 /// <summary>
 /// Counts the writes of this process and sends it SIGKILL before or after the configured write. No exception handler,

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Adapters.Faults;
+namespace GitOpsKafka.Clients.Faults;
 
 /// <summary>
 /// Routes writes to Kafka clusters through the kill switch. Writes to schema registries are not covered. Thread-safe.

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Adapters.Faults;
+namespace GitOpsKafka.Clients.Faults;
 
 /// <summary>Routes the writes to one Kafka cluster through the kill switch. Thread-safe.</summary>
 internal sealed class KillingKafkaAdmin(IKafkaAdmin inner, KillSwitch killSwitch) : DelegatingKafkaAdmin

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Adapters.Faults;
+namespace GitOpsKafka.Clients.Faults;
 
 /// <summary>Routes writes to the API server through the kill switch. Thread-safe.</summary>
 internal sealed class KillingKubernetes(IKubernetesApi inner, KillSwitch killSwitch) : DelegatingKubernetesApi(inner)

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Adapters.Faults;
+namespace GitOpsKafka.Clients.Faults;
 
 /// <summary>Routes writes to the event topic through the kill switch. Thread-safe.</summary>
 internal sealed class KillingPublisher(IEventPublisher inner, KillSwitch killSwitch) : IEventPublisher

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Git;
+namespace GitOpsKafka.Clients.Git;
 
 /// <summary>The server and path of a repository that is reached over SSH or git://. Immutable.</summary>
 /// <param name="User">Null when the URL has no user name.</param>

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Core.Kinds.Sources;
 
-namespace GitOpsKafka.Adapters.Git;
+namespace GitOpsKafka.Clients.Git;
 
 /// <summary>The URL of a repository and its transport. Immutable.</summary>
 /// <param name="Text">

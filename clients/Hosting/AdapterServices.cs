@@ -1,13 +1,12 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Faults;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.Leases;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Faults;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Clients.Leases;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>Registers the clients and endpoints that a standalone process needs.</summary>
 public static class AdapterServices

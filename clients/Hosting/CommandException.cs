@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>
 /// A command failed for a reason that the user can fix. The message is one line that gives the cause and the remedy.

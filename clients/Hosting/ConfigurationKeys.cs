@@ -1,11 +1,11 @@
 using System.Collections;
 using System.Reflection;
-using GitOpsKafka.Adapters.Faults;
-using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Clients.Faults;
+using GitOpsKafka.Core.CrdSchemas;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Configuration.CommandLine;
 
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>
 /// The configuration keys that a program reads. The options binder skips any other key, so a typo would silently turn

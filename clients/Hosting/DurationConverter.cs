@@ -1,8 +1,6 @@
 using System.ComponentModel;
-using System.Globalization;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>
 /// Lets the configuration binder read a <see cref="GoDuration"/> in addition to the formats of <see cref="TimeSpan"/>.

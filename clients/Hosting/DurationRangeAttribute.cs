@@ -1,7 +1,6 @@
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>
 /// Limits a <see cref="TimeSpan"/> option to an inclusive range. The limits, and the error message, use the format of

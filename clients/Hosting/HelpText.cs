@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>Lays out the help of the CLI and of the processes. No line has trailing spaces. Pure.</summary>
 public static class HelpText

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>
 /// Adds gauges to <c>/metrics</c> without the OpenTelemetry SDK. Use it for label values that users create and delete.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>
 /// A setting that has no effect, although it is no error. A program warns about each at startup. Register one as a

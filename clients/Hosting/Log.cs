@@ -1,6 +1,4 @@
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>Log messages about process hosting, with ids 4100 to 4149.</summary>
 internal static partial class Log

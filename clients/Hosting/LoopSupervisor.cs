@@ -1,8 +1,6 @@
-using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
-using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>
 /// Restarts control loops after unexpected failures, such as a race or a live object that no rule anticipated. Each

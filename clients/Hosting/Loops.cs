@@ -1,6 +1,6 @@
 using System.Runtime.ExceptionServices;
 
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>Helpers that run control loops together and isolate failures within one iteration.</summary>
 public static class Loops

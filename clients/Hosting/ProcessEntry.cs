@@ -1,13 +1,9 @@
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using k8s.Exceptions;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>Runs a process from its command line.</summary>
 public static class ProcessEntry

@@ -2,7 +2,7 @@ using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>Configures the host of a process.</summary>
 public static class ProcessHost

@@ -1,8 +1,7 @@
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Configuration.KeyPerFile;
-using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>Adds the configuration sources that override <c>appsettings.json</c> and the environment.</summary>
 public static class ProcessSettings

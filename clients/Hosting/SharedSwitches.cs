@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>
 /// The options that several processes or commands have. Each is defined once, so that it has the same name and help

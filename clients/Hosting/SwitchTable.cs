@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>The command-line options of a process and the configuration keys that they set. Immutable.</summary>
 /// <param name="Program">The name of the process, such as <c>gitopskafka-worker</c>.</param>

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Clients.Hosting;
 
 /// <summary>
 /// Keeps users' text from starting a line, controlling a terminal or changing the direction of text. It writes each

@@ -1,11 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 
-namespace GitOpsKafka.Adapters.Http;
+namespace GitOpsKafka.Clients.Http;
 
 /// <summary>
 /// Keeps the URL of an external service from leading to what only GitOpsKafka may reach: the metadata service of the

@@ -1,13 +1,11 @@
 using System.Net;
 using System.Net.Http.Headers;
-using System.Text;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Kafka.Connections.Tokens;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Clients.Kafka.Connections;
+using GitOpsKafka.Clients.Kafka.Connections.Tokens;
+using GitOpsKafka.Clients.Network;
+using GitOpsKafka.Core.Connections;
 
-namespace GitOpsKafka.Adapters.Http;
+namespace GitOpsKafka.Clients.Http;
 
 /// <summary>
 /// Sends requests to a REST API that GitOpsKafka does not run. It adds the credentials, never follows a redirect, and

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Http;
+namespace GitOpsKafka.Clients.Http;
 
 /// <summary>
 /// Lets the clients of registries and of Kafka Connect send through an <see cref="ExternalHttpClient"/>.

@@ -1,16 +1,10 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Clients.PortForwarding;
+using GitOpsKafka.Core.Connections;
+using GitOpsKafka.Core.Kinds.ExternalServices;
 
-namespace GitOpsKafka.Adapters.Http;
+namespace GitOpsKafka.Clients.Http;
 
 /// <summary>
 /// Connects to external registries and Connect clusters with their live resources, and with the Secrets in the

@@ -1,11 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Text.Json;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Connections;
 
-namespace GitOpsKafka.Adapters.Http;
+namespace GitOpsKafka.Clients.Http;
 
 /// <summary>
 /// Gives the failures of an external REST API a reason that names their cause. The URL can lead to any server, so no

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Http;
+namespace GitOpsKafka.Clients.Http;
 
 /// <inheritdoc cref="ExternalHttpClient.SendAsync"/>
 internal delegate Task<HttpResponseMessage> HttpSender(HttpRequestMessage request, CancellationToken cancellationToken);

@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Adapters.Http;
+namespace GitOpsKafka.Clients.Http;
 
 /// <summary>Turns the name of a subject or connector into one segment of a URL path. Pure.</summary>
 internal static class PathSegment

@@ -1,11 +1,6 @@
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Connections;
 
-namespace GitOpsKafka.Adapters.Kafka;
+namespace GitOpsKafka.Clients.Kafka;
 
 /// <summary>
 /// Resolves the connection of a resource with the Secrets in the resource's own namespace. It caches nothing, so every

@@ -1,6 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
-
-namespace GitOpsKafka.Adapters.Kafka;
+namespace GitOpsKafka.Clients.Kafka;
 
 /// <summary>
 /// Configures the addresses and timeouts for managed Kafka clusters, Connect workers and schema registries.

@@ -1,15 +1,10 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Adapters.Kafka.External;
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Clients.Http;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.Kafka.External;
+using GitOpsKafka.Clients.PortForwarding;
+using GitOpsKafka.Clients.Registries;
 
-namespace GitOpsKafka.Adapters.Kafka;
+namespace GitOpsKafka.Clients.Kafka;
 
 /// <summary>
 /// Creates one client for each Kafka cluster and each schema registry on first use, and caches it. Thread-safe.

@@ -1,8 +1,7 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Clients.Kafka.Connections;
+using GitOpsKafka.Core.Credentials;
 
-namespace GitOpsKafka.Adapters.Kafka;
+namespace GitOpsKafka.Clients.Kafka;
 
 /// <summary>The bootstrap address of a cluster and the credentials for it. Immutable.</summary>
 /// <param name="Credentials">The operator's certificate for a managed cluster with internal TLS, or null.</param>

@@ -1,14 +1,10 @@
-using GitOpsKafka.Adapters.Kafka.External;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Credentials;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Clients.Kafka.External;
+using GitOpsKafka.Core.Credentials;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Adapters.Kafka;
+namespace GitOpsKafka.Clients.Kafka;
 
 /// <summary>
 /// Resolves the endpoint of a cluster. For an external cluster, it uses the connection in the resource. Otherwise, in

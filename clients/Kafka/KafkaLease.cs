@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Adapters.Kafka;
+namespace GitOpsKafka.Clients.Kafka;
 
 /// <summary>
 /// Counts the calls that use a client, and disposes of the client when it is retired and its last call has ended.

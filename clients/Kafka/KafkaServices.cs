@@ -1,10 +1,8 @@
-using GitOpsKafka.Adapters.Connect;
-using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Clients.Connect;
+using GitOpsKafka.Clients.Http;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace GitOpsKafka.Adapters.Kafka;
+namespace GitOpsKafka.Clients.Kafka;
 
 /// <summary>Registers the clients for managed Kafka clusters and Connect workers.</summary>
 public static class KafkaServices

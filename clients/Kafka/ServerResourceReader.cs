@@ -1,10 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Adapters.Kafka;
+namespace GitOpsKafka.Clients.Kafka;
 
 /// <summary>
 /// Reads the live resource of a server and its Secrets for a client that connects to it. Failures throw

@@ -1,7 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>
 /// Sends SubjectAccessReviews to an API server. Thread-safe. Source:

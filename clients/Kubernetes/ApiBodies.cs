@@ -1,12 +1,7 @@
 using System.Runtime.InteropServices;
-using System.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>Builds the JSON bodies of requests. Thread-safe.</summary>
 internal static class ApiBodies

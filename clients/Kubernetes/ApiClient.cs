@@ -1,10 +1,8 @@
 using System.Net;
 using System.Net.WebSockets;
-using GitOpsKafka.Adapters.Kubernetes.Access;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kubernetes.Access;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>
 /// Sends and counts requests, limits their concurrency, duration and response size, and converts every failure to a

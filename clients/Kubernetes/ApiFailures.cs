@@ -1,8 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Ports;
 using k8s.Exceptions;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>Converts transport, credential and parsing failures to Kubernetes API exceptions. Thread-safe.</summary>
 internal static class ApiFailures

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Objects;
 using Microsoft.AspNetCore.WebUtilities;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>
 /// Builds the paths of the Kubernetes API. Thread-safe. Source:

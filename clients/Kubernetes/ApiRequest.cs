@@ -2,9 +2,8 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
-using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>Describes one request to the API server. Immutable.</summary>
 /// <param name="Verb">The verb that Kubernetes uses in audit logs and RBAC, such as get, list, watch or patch.</param>

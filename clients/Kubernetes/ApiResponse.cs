@@ -1,10 +1,6 @@
 using System.Net;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>A fully buffered response from the API server. Immutable.</summary>
 internal sealed record ApiResponse(HttpStatusCode Status, byte[] Body)

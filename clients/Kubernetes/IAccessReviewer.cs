@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>Queries the API server for the permissions of another user. Implementations are thread-safe.</summary>
 public interface IAccessReviewer

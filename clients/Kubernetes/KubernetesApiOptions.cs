@@ -1,6 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
-
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>Configures the connection to the API server.</summary>
 public sealed class KubernetesApiOptions

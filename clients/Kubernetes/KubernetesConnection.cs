@@ -1,8 +1,8 @@
-using GitOpsKafka.Adapters.Kubernetes.Access;
+using GitOpsKafka.Clients.Kubernetes.Access;
 using k8s;
 using k8s.Exceptions;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>
 /// Sends raw requests to one API server through KubernetesClient, and adds the proxy and the impersonation that the

@@ -1,12 +1,9 @@
 using System.Net;
 using System.Net.WebSockets;
-using System.Text.Json;
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Network;
+using GitOpsKafka.Clients.PortForwarding;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>Sends the diagnostic requests to an API server. Thread-safe.</summary>
 internal sealed class KubernetesDiagnostics(ApiClient client, Func<PodPort, CancellationToken, Task<WebSocket>> forward)

@@ -1,16 +1,12 @@
-using System.Collections.Immutable;
 using System.Net;
 using System.Net.WebSockets;
 using System.Runtime.CompilerServices;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Kubernetes.Access;
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Clients.Kubernetes.Access;
+using GitOpsKafka.Clients.Kubernetes.Applying;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Clients.PortForwarding;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>
 /// The HTTP client for a Kubernetes API server. Objects stay JSON, so fields from a newer server are preserved. A write

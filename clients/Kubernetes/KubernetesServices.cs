@@ -1,11 +1,8 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Clients.Kubernetes.Applying;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>Registers the Kubernetes client and the watch caches.</summary>
 public static class KubernetesServices

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Objects;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>Log messages about Kubernetes, with ids 4200 to 4399.</summary>
 internal static partial class Log

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>One page of a list response. Immutable.</summary>
 /// <param name="Continue">The token that requests the next page; empty on the last page.</param>

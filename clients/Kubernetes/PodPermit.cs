@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>Lets the current asynchronous flow delete one pod. Only the pod gate may create it.</summary>
 public sealed class PodPermit : IDisposable

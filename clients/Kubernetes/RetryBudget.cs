@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>
 /// Decides whether a throttled request is sent again, and when. One instance serves one request. Not thread-safe.

@@ -1,10 +1,6 @@
-using System.Collections.Concurrent;
 using System.Net;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes;
 
 /// <summary>
 /// Determines the version in which this server serves a type from <see cref="ApiVersions"/>. It uses discovery once,

@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Lag;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Lag;
 
-namespace GitOpsKafka.Adapters.Lag;
+namespace GitOpsKafka.Clients.Lag;
 
 /// <summary>Reads the consumer lag of one cluster, one poll after another. Not thread-safe.</summary>
 public sealed class ClusterLagReader(IKafkaGroups kafka, TimeProvider time)

@@ -1,11 +1,6 @@
-using System.Collections.Concurrent;
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Lag;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Core.Lag;
 
-namespace GitOpsKafka.Adapters.Lag;
+namespace GitOpsKafka.Clients.Lag;
 
 /// <summary>
 /// Polls the consumer lag of clusters in the background, and holds the latest snapshot of each. The clusters are

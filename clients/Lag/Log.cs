@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Adapters.Lag;
+namespace GitOpsKafka.Clients.Lag;
 
 /// <summary>Log messages about consumer lag, with ids 4450 to 4459.</summary>
 internal static partial class Log

@@ -1,9 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Lag;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Lag;
 
-namespace GitOpsKafka.Adapters.Lag;
+namespace GitOpsKafka.Clients.Lag;
 
 /// <summary>
 /// Estimates the age of unread records from the end offsets of earlier polls. For a record from before the first poll,

@@ -1,11 +1,6 @@
-using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Adapters.Leases;
+namespace GitOpsKafka.Clients.Leases;
 
 /// <summary>Holds the electors of a process, one for each Lease, and exports their state. Thread-safe.</summary>
 public sealed class LeaderElection

@@ -1,7 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
-using Microsoft.Extensions.Options;
-
-namespace GitOpsKafka.Adapters.Leases;
+namespace GitOpsKafka.Clients.Leases;
 
 /// <summary>Configures how the replicas of a process coordinate through Kubernetes Leases.</summary>
 public sealed class LeaderElectionOptions

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Leases;
+namespace GitOpsKafka.Clients.Leases;
 
 /// <summary>
 /// Runs the work of a leader until a deadline that each renewal extends. A timer cancels the work, so a request that

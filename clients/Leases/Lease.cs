@@ -1,10 +1,4 @@
-using System.Globalization;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Adapters.Leases;
+namespace GitOpsKafka.Clients.Leases;
 
 /// <summary>
 /// A live Kubernetes Lease. Immutable. Source:

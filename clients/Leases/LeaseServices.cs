@@ -1,8 +1,7 @@
-using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Adapters.Leases;
+namespace GitOpsKafka.Clients.Leases;
 
 /// <summary>Registers the services for leader election.</summary>
 public static class LeaseServices

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Adapters.Leases;
+namespace GitOpsKafka.Clients.Leases;
 
 /// <summary>Log messages about leader election, with ids 4700 to 4799.</summary>
 internal static partial class Log

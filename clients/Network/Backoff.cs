@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Network;
+namespace GitOpsKafka.Clients.Network;
 
 /// <summary>Delays that double with each retry, up to a limit. Immutable.</summary>
 public sealed record Backoff(TimeSpan First, TimeSpan Max)

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Security;
 
-namespace GitOpsKafka.Network;
+namespace GitOpsKafka.Clients.Network;
 
 /// <summary>
 /// Creates the handlers of the HTTP clients, except that of the API server. No handler keeps cookies or follows a

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Network;
+namespace GitOpsKafka.Clients.Network;
 
 /// <summary>Connects to pods from outside their Kubernetes cluster. Thread-safe.</summary>
 public interface IPortForwarder

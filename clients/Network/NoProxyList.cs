@@ -1,7 +1,6 @@
-using System.Globalization;
 using System.Net;
 
-namespace GitOpsKafka.Network;
+namespace GitOpsKafka.Clients.Network;
 
 /// <summary>
 /// Matches a server against NO_PROXY in the syntax of Go: <c>*</c>, CIDR ranges, IP addresses and domains, the last

@@ -2,7 +2,7 @@ using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace GitOpsKafka.Network;
+namespace GitOpsKafka.Clients.Network;
 
 /// <summary>Loads the PEM certificates of TLS clients and servers. Thread-safe.</summary>
 public static class PemCertificates

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Network;
+namespace GitOpsKafka.Clients.Network;
 
 /// <summary>
 /// Thrown when a connection through the API server fails. It is an I/O error, so clients handle it like the failure of

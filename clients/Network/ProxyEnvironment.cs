@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Network;
+namespace GitOpsKafka.Clients.Network;
 
 /// <summary>
 /// Selects a proxy from HTTPS_PROXY, HTTP_PROXY, ALL_PROXY and NO_PROXY. The default of .NET is not used, because

@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace GitOpsKafka.Network;
+namespace GitOpsKafka.Clients.Network;
 
 /// <summary>An HTTP or SOCKS proxy that receives every request. Immutable.</summary>
 public sealed class ProxyServer : IWebProxy

@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
 
-namespace GitOpsKafka.Network;
+namespace GitOpsKafka.Clients.Network;
 
 /// <summary>
 /// Makes a TLS client trust only the given CAs. As in Java, Go and curl, an issuing CA is trusted without its root,

@@ -1,6 +1,4 @@
-using System.Globalization;
-
-namespace GitOpsKafka.Observers;
+namespace GitOpsKafka.Clients.Observers;
 
 /// <summary>What a server reports about one change before it is applied. Immutable.</summary>
 /// <param name="Rejection">The error with which the server would reject the change; null if none is known.</param>

@@ -1,9 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Observers;
+namespace GitOpsKafka.Clients.Observers;
 
 /// <summary>
 /// Reads the state of one kind from its servers, such as the topics of a Kafka cluster. The response of one server is

@@ -1,16 +1,14 @@
-using GitOpsKafka.Observers.Clusters;
-using GitOpsKafka.Observers.Connectors;
-using GitOpsKafka.Observers.ExternalClusters;
-using GitOpsKafka.Observers.Groups;
-using GitOpsKafka.Observers.Mirrors;
-using GitOpsKafka.Observers.Schemas;
-using GitOpsKafka.Observers.Topics;
-using GitOpsKafka.Observers.Users;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Clients.Observers.Clusters;
+using GitOpsKafka.Clients.Observers.Connectors;
+using GitOpsKafka.Clients.Observers.ExternalClusters;
+using GitOpsKafka.Clients.Observers.Groups;
+using GitOpsKafka.Clients.Observers.Mirrors;
+using GitOpsKafka.Clients.Observers.Schemas;
+using GitOpsKafka.Clients.Observers.Topics;
+using GitOpsKafka.Clients.Observers.Users;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace GitOpsKafka.Observers;
+namespace GitOpsKafka.Clients.Observers;
 
 /// <summary>Registers and creates observers, for the reconciler and for <c>gitopskafka plan</c>.</summary>
 public static class ObserverServices

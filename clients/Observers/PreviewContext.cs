@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Observers;
+namespace GitOpsKafka.Clients.Observers;
 
 /// <summary>The plan and the state that belong to the preview of a change. Immutable.</summary>
 /// <param name="Now">The time at which the plan is assumed to be applied.</param>

@@ -1,8 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Observers;
+namespace GitOpsKafka.Clients.Observers;
 
 /// <summary>Reads the views of all servers once, for a command that previews a plan. Not thread-safe.</summary>
 /// <param name="onFailure">

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Observers;
+namespace GitOpsKafka.Clients.Observers;
 
 /// <summary>A request to bring the cached view of one server up to date. Immutable.</summary>
 /// <param name="Live">The Kubernetes objects at the start of the refresh.</param>

@@ -2,7 +2,7 @@ using System.Reflection;
 using System.Runtime.InteropServices;
 using Confluent.Kafka;
 
-namespace GitOpsKafka.Adapters.PortForwarding;
+namespace GitOpsKafka.Clients.PortForwarding;
 
 /// <summary>
 /// Sets <c>resolve_cb</c> and <c>connect_cb</c>, which Confluent.Kafka does not expose. It reads two private members of

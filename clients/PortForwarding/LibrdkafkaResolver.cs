@@ -1,11 +1,9 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Globalization;
 using System.Net;
 using System.Runtime.InteropServices;
 using Confluent.Kafka;
-using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Adapters.PortForwarding;
+namespace GitOpsKafka.Clients.PortForwarding;
 
 /// <summary>
 /// Resolves forwarded broker names to loopback listeners for librdkafka, which opens its own sockets. librdkafka still

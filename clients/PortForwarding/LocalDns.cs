@@ -1,8 +1,7 @@
-using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 
-namespace GitOpsKafka.Adapters.PortForwarding;
+namespace GitOpsKafka.Clients.PortForwarding;
 
 /// <summary>Checks whether this machine resolves a name. It looks up each name once. Thread-safe.</summary>
 /// <param name="lookUp">Returns whether the name has an address.</param>

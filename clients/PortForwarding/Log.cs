@@ -1,6 +1,4 @@
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Adapters.PortForwarding;
+namespace GitOpsKafka.Clients.PortForwarding;
 
 /// <summary>Log messages about port forwarding, with ids 4700 to 4749.</summary>
 internal static partial class Log

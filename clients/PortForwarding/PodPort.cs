@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.PortForwarding;
+namespace GitOpsKafka.Clients.PortForwarding;
 
 /// <summary>A TCP port of a pod. Immutable.</summary>
 internal sealed record PodPort(string Namespace, string Pod, int Port)

@@ -1,10 +1,6 @@
-using System.Collections.Concurrent;
-using System.Text.Json;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Adapters.PortForwarding;
+namespace GitOpsKafka.Clients.PortForwarding;
 
 /// <summary>
 /// Selects the pod for a new connection to a Service, as kube-proxy does. It reads the Service and its pods for every

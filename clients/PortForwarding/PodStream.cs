@@ -1,8 +1,7 @@
 using System.Net.WebSockets;
-using System.Text;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Adapters.PortForwarding;
+namespace GitOpsKafka.Clients.PortForwarding;
 
 /// <summary>
 /// A TCP connection to a pod, carried by a WebSocket of the <c>portforward</c> subresource. The first byte of each

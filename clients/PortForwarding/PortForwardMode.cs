@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.PortForwarding;
+namespace GitOpsKafka.Clients.PortForwarding;
 
 /// <summary>Selects when connections to Services go through the API server.</summary>
 public enum PortForwardMode

@@ -1,14 +1,11 @@
-using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.Kubernetes.Access;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes.Access;
+using GitOpsKafka.Clients.Network;
 using k8s.Exceptions;
-using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Adapters.PortForwarding;
+namespace GitOpsKafka.Clients.PortForwarding;
 
 /// <summary>
 /// Connects to Services and pods through the API server, for a process that has only a kubeconfig. It replaces only the

@@ -1,8 +1,7 @@
-using System.Globalization;
 using System.Net;
 using System.Runtime.InteropServices;
 
-namespace GitOpsKafka.Adapters.PortForwarding;
+namespace GitOpsKafka.Clients.PortForwarding;
 
 /// <summary>
 /// Calls <c>getaddrinfo</c> of the operating system. Its results stay opaque, because the layout of

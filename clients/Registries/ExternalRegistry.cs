@@ -1,12 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Clients.Http;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Adapters.Registries;
+namespace GitOpsKafka.Clients.Registries;
 
 /// <summary>Creates clients for schema registries that GitOpsKafka does not run.</summary>
 public static class ExternalRegistry

@@ -1,13 +1,8 @@
 using System.Net;
 using System.Net.Http.Headers;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Clients.Http;
 
-namespace GitOpsKafka.Adapters.Registries;
+namespace GitOpsKafka.Clients.Registries;
 
 /// <summary>Sends HTTP requests to one schema registry and converts its errors. Thread-safe.</summary>
 /// <param name="connect">

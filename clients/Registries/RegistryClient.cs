@@ -1,13 +1,7 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Http;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Adapters.Registries;
+namespace GitOpsKafka.Clients.Registries;
 
 /// <summary>The HTTP client for one schema registry. Thread-safe.</summary>
 /// <remarks>The client of Confluent.SchemaRegistry always follows redirects (decision 0037).</remarks>

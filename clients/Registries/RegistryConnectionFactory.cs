@@ -1,17 +1,13 @@
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
-using System.Text;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Network;
+using GitOpsKafka.Clients.PortForwarding;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Karapace.Rendering;
 
-namespace GitOpsKafka.Adapters.Registries;
+namespace GitOpsKafka.Clients.Registries;
 
 /// <summary>
 /// Creates HTTP clients for schema registries. A client connects to the registry's Service or to a configured address,

@@ -1,13 +1,8 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using System.Runtime.CompilerServices;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Http;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Adapters.Registries;
+namespace GitOpsKafka.Clients.Registries;
 
 /// <summary>
 /// Reads versions, levels and references, and previews changes, with the routes that Confluent Schema Registry,

@@ -1,6 +1,4 @@
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Adapters.Tracing;
+namespace GitOpsKafka.Clients.Tracing;
 
 /// <summary>Log messages about tracing, with ids 4150 to 4159.</summary>
 internal static partial class Log

@@ -1,9 +1,8 @@
 using System.Diagnostics;
-using Microsoft.Extensions.Logging;
 using OpenTelemetry;
 using OpenTelemetry.Exporter;
 
-namespace GitOpsKafka.Adapters.Tracing;
+namespace GitOpsKafka.Clients.Tracing;
 
 /// <summary>
 /// Logs when the export starts to fail and when it recovers. The SDK reports failures only to an event source. Not

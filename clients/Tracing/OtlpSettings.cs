@@ -1,8 +1,7 @@
-using System.Globalization;
 using Microsoft.Extensions.Configuration;
 using OpenTelemetry.Exporter;
 
-namespace GitOpsKafka.Adapters.Tracing;
+namespace GitOpsKafka.Clients.Tracing;
 
 /// <summary>
 /// Reads the options of the exporter from the variables of https://opentelemetry.io/docs/specs/otel/protocol/exporter/.

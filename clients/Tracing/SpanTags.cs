@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Tracing;
+namespace GitOpsKafka.Clients.Tracing;
 
 /// <summary>The names of the span attributes that several components set.</summary>
 public static class SpanTags

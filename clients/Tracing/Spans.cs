@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace GitOpsKafka.Adapters.Tracing;
+namespace GitOpsKafka.Clients.Tracing;
 
 /// <summary>
 /// Starts the spans of a change (decision 0053). Without an exporter, no span is created. A span must not contain

@@ -1,15 +1,12 @@
 using System.Reflection;
 using System.Security.Cryptography;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 using OpenTelemetry;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
 
-namespace GitOpsKafka.Adapters.Tracing;
+namespace GitOpsKafka.Clients.Tracing;
 
 /// <summary>
 /// Exports the spans of this process over OTLP if the configuration enables it. A background thread sends them from a

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Adapters.Tracing;
+namespace GitOpsKafka.Clients.Tracing;
 
 /// <summary>Registers the export of traces.</summary>
 public static class TracingServices

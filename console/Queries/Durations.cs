@@ -1,6 +1,3 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries;
 
 /// <summary>Formats and parses durations and timestamps in human-readable form. Pure.</summary>

@@ -1,5 +1,3 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Lists;
 

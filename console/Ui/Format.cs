@@ -1,5 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing;
 using GitOpsKafka.Queries;
 
 namespace GitOpsKafka.Ui;

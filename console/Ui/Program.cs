@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Clients.Hosting;
 using GitOpsKafka.Ui.Hosting;
 
 namespace GitOpsKafka.Ui;

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Routing;
 namespace GitOpsKafka.Ui;
 
 /// <summary>
-/// Serves the embedded files of <c>ui/Assets</c>. The files of one type are joined in the order of their names. A URL
+/// Serves the embedded files of <c>console/Ui/Assets</c>. The files of one type are joined in the order of their names. A URL
 /// contains a hash of the content, so browsers can cache it permanently. Thread-safe.
 /// </summary>
 internal static class StaticAssets

@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Lag;
+using GitOpsKafka.Clients.Hosting;
+using GitOpsKafka.Clients.Lag;
 using GitOpsKafka.Queries.Groups;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.KafkaState;

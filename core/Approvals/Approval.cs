@@ -1,9 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Approvals;
+namespace GitOpsKafka.Core.Approvals;
 
 /// <summary>
 /// A value of the annotation <c>gitopskafka.io/approve</c>, such as <c>retention.ms=86400000 until 2027-02-01</c>.

@@ -1,11 +1,7 @@
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Approvals;
+namespace GitOpsKafka.Core.Approvals;
 
 /// <summary>
 /// Decides which approvals and deletion deadlines count: those that this process has seen arrive. It stores nothing,

@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Approvals;
+namespace GitOpsKafka.Core.Approvals;
 
 /// <summary>Blocks the changes that destroy records until they are approved. Pure. See decision 0091.</summary>
 public sealed class ApprovalGate(Revision revision, ObservedState observed)

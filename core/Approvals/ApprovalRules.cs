@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Approvals;
+namespace GitOpsKafka.Core.Approvals;
 
 /// <summary>GEN-148: the format of an approval.</summary>
 internal static class ApprovalRules

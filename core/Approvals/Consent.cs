@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Approvals;
+namespace GitOpsKafka.Core.Approvals;
 
 /// <summary>What a plan may take as approved. See <see cref="ApprovalArrivals"/>. Immutable.</summary>
 /// <param name="Approvals">The approvals that have neither been used nor expired.</param>

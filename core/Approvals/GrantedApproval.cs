@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Approvals;
+namespace GitOpsKafka.Core.Approvals;
 
 /// <summary>An approval that counts, because the running reconciler has seen it arrive. Immutable.</summary>
 /// <param name="Value">The value of the annotation <c>gitopskafka.io/approve</c>.</param>

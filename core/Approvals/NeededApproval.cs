@@ -1,10 +1,6 @@
 using System.ComponentModel;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Approvals;
+namespace GitOpsKafka.Core.Approvals;
 
 /// <summary>
 /// The approval that a change waits for. A status has it together with the condition Blocked. Immutable.

@@ -1,10 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Approvals;
+namespace GitOpsKafka.Core.Approvals;
 
 /// <summary>Reads <c>spec.allowDataLoss</c>, the standing approval of a cluster. Pure.</summary>
 public static class ThrowawayClusters

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>What a restore does about a consumer group that has members, for which Kafka rejects its commit.</summary>
 public enum ActiveGroups

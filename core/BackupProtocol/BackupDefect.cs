@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>Offsets in which the newest recovery point is known to be wrong. Immutable.</summary>
 public sealed record BackupDefect(

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>
 /// The file that configures a backup pod or a restore pod. Exactly one of <see cref="Backup"/> and

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>The reasons of a <see cref="JobFault"/>. They are described in <c>docs/reference/reasons.md</c>.</summary>
 public static class BackupReasons

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>The state of a continuous backup. Immutable.</summary>
 public sealed record BackupReport

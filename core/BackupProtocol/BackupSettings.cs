@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>What a continuous backup copies, and how. Immutable.</summary>
 public sealed record BackupSettings

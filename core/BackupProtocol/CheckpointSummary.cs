@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>Identifies a checkpoint. Immutable.</summary>
 /// <param name="Time">When the offsets were read. Records that were committed before are covered.</param>

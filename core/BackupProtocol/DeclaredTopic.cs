@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>The retention and the cleanup policy that a KafkaTopic applies after a restore. Immutable.</summary>
 /// <param name="Name">The name of the topic in Kafka.</param>

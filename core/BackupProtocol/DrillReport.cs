@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>The result of a trial restore. Immutable.</summary>
 public sealed record DrillReport

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>The schedule of trial restores into scratch topics. Immutable.</summary>
 public sealed record DrillSettings

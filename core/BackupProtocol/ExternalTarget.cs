@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Core.Connections;
 
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>
 /// How a pod connects to a cluster that GitOpsKafka does not run, and what it may write there. Immutable.

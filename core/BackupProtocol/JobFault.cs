@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>A failure of a backup, a restore or a drill. Immutable.</summary>
 /// <param name="Reason">One of <see cref="BackupReasons"/>.</param>

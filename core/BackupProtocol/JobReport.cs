@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>The state of a backup pod or a restore pod. It contains no secrets. Immutable.</summary>
 public sealed record JobReport

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>How a backup or a restore connects to Kafka. The default is plaintext. Immutable.</summary>
 public sealed record KafkaConnection

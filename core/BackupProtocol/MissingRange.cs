@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>Source offsets that cannot be restored, because the backup is damaged or incomplete. Immutable.</summary>
 public sealed record MissingRange

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>Matches names against patterns in which <c>*</c> stands for any text, including none.</summary>
 public static class NamePattern

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>Selects topics or consumer groups by name. See <see cref="NamePattern"/>. Immutable.</summary>
 public sealed record NameSelection

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>
 /// Selects a complete checkpoint. At most one property is set. With none, the last checkpoint is restored,

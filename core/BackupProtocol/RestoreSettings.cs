@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>What a restore writes. Immutable.</summary>
 public sealed record RestoreSettings

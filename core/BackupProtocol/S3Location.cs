@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>A prefix in a bucket of an S3-compatible store. Immutable.</summary>
 public sealed record S3Location

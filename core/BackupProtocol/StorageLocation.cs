@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>The root of one backup. Exactly one of the two properties is set. Immutable.</summary>
 public sealed record StorageLocation

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>What the worker sends to a pod each time it requests the <see cref="JobReport"/>. Immutable.</summary>
 public sealed record SyncRequest

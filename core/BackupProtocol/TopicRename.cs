@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 
-namespace GitOpsKafka.Platform.BackupProtocol;
+namespace GitOpsKafka.Core.BackupProtocol;
 
 /// <summary>Gives restored topics other names. Immutable.</summary>
 public sealed record TopicRename

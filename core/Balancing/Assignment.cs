@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>
 /// Tracks which broker holds which replica during planning, and updates the per-broker totals as replicas move. Not

@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using System.ComponentModel;
-using System.Globalization;
 using System.Text.Json.Serialization;
 
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>
 /// The purpose of a move plan. A request with no brokers to drain or fill rebalances all brokers. Immutable.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>
 /// How far a broker may deviate from its share before a goal moves anything, as a fraction of the share (0 or more).

@@ -1,7 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Core.Balancing.Goals;
+using GitOpsKafka.Core.Balancing.Moves;
+using GitOpsKafka.Core.Canary;
 
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>
 /// Computes the desired replica placement and the plan that reaches it with the least data movement. Pure.

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>The load on one broker. Immutable.</summary>
 /// <param name="Leaders">The number of partitions for which the broker is the preferred leader.</param>

@@ -1,4 +1,6 @@
-namespace GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
+
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>The search that moves load from brokers above their share to brokers below it.</summary>
 internal static class BrokerPairs

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>Formats byte counts for display.</summary>
 public static class ByteSize

@@ -1,4 +1,7 @@
-namespace GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing.Goals;
+using GitOpsKafka.Core.Balancing.Moves;
+
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>One kind of load that is spread over the brokers. It reads the current assignment of a draft.</summary>
 /// <param name="Load">Returns the current value of a broker.</param>

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>The moves between the log directories of one broker. Immutable.</summary>
 /// <param name="Moves">The moves that have not started. A move within one directory cancels a copy.</param>

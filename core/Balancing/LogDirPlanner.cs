@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>Places the replicas of one broker in its log directories. Pure. Source: KIP-113.</summary>
 public static class LogDirPlanner

@@ -1,6 +1,6 @@
-using System.Collections.Immutable;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>
 /// The placement of the replicas in a Kafka cluster. The order of the lists is irrelevant. Immutable.

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>
 /// A placement whose brokers, racks, topics and partitions are numbered from 0 in a canonical order, so that the order

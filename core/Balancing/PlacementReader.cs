@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>Converts the state that the brokers report into the placement that the balancer plans with. Pure.</summary>
 public static class PlacementReader

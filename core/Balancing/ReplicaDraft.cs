@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>
 /// Tracks the load on each broker while the partitions of one topic gain or lose replicas. Not thread-safe.

@@ -1,6 +1,6 @@
-using System.Collections.Immutable;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>How unevenly one measure, such as the traffic, is spread over brokers or volumes. Immutable.</summary>
 public sealed class Skew

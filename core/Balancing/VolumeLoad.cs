@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing;
 
 /// <summary>
 /// The bytes in one log directory. They are the sizes of its replicas, because the file system still counts a replica

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Canary;
+namespace GitOpsKafka.Core.Canary;
 
 /// <summary>The records that one fetch returned. Immutable.</summary>
 /// <param name="LogStartOffset">The first offset that retention has not deleted.</param>

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Canary;
+namespace GitOpsKafka.Core.Canary;
 
 /// <summary>The live brokers and the partitions of the canary topic. Immutable.</summary>
 /// <param name="Partitions">The partitions, sorted by number from 0. Empty if the topic does not exist.</param>

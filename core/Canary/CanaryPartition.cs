@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Canary;
+namespace GitOpsKafka.Core.Canary;
 
 /// <summary>A partition of the canary topic, as one broker reports it. Immutable.</summary>
 /// <param name="TopicId">The ID of the topic, which changes when the topic is recreated.</param>

@@ -1,8 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Platform.Canary;
+namespace GitOpsKafka.Core.Canary;
 
 /// <summary>Places the replicas of the canary topic, which are too small to matter for the balance. Pure.</summary>
 internal static class CanaryPlacement

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Servers;
-
-namespace GitOpsKafka.Platform.Canary;
+namespace GitOpsKafka.Core.Canary;
 
 /// <summary>What the canary needs to know about a cluster. Immutable.</summary>
 /// <param name="Brokers">The desired number of brokers.</param>

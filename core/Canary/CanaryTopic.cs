@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Platform.Canary;
+namespace GitOpsKafka.Core.Canary;
 
 /// <summary>The topic to which the canary writes its probes. It holds no user data. Pure.</summary>
 public static class CanaryTopic

@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Balancing;
 
-namespace GitOpsKafka.Platform.Canary;
+namespace GitOpsKafka.Core.Canary;
 
 /// <summary>
 /// Decides how the canary topic changes, so that each broker leads one of its partitions. Replicas and leaders stay

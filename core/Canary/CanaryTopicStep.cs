@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Canary;
+namespace GitOpsKafka.Core.Canary;
 
 /// <summary>The next step that brings the canary topic to its desired state. A closed hierarchy. Immutable.</summary>
 public closed record CanaryTopicStep

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Certificates;
+namespace GitOpsKafka.Core.Certificates;
 
 /// <summary>The result of reading a CA. A closed hierarchy. Immutable.</summary>
 public closed record CaReadResult

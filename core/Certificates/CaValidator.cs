@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Certificates;
+namespace GitOpsKafka.Core.Certificates;
 
 /// <summary>Validates that a certificate and a key form a usable CA, and reports every problem. Pure.</summary>
 internal static class CaValidator

@@ -1,8 +1,7 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace GitOpsKafka.Platform.Certificates;
+namespace GitOpsKafka.Core.Certificates;
 
 /// <summary>
 /// The public data of one X.509 certificate. Two instances are equal if their bytes are equal. Immutable.

@@ -1,8 +1,7 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace GitOpsKafka.Platform.Certificates;
+namespace GitOpsKafka.Core.Certificates;
 
 /// <summary>A CA certificate and its private key. Immutable. Its string form never contains the key.</summary>
 public sealed class CertificateAuthority

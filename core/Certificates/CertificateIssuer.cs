@@ -1,9 +1,8 @@
-using System.Collections.Immutable;
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace GitOpsKafka.Platform.Certificates;
+namespace GitOpsKafka.Core.Certificates;
 
 /// <summary>
 /// Issues node and client certificates, each with a new ECDSA P-256 key. Its only impurity is the system's random

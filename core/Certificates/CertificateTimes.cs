@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Certificates;
+namespace GitOpsKafka.Core.Certificates;
 
 /// <summary>The lifetimes and renewal times of certificates. Immutable.</summary>
 public sealed record CertificateTimes

@@ -1,7 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Certificates;
+namespace GitOpsKafka.Core.Certificates;
 
 /// <summary>Builds the subject names of certificates. Pure.</summary>
 internal static class DistinguishedNames

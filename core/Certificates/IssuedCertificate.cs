@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Certificates;
+namespace GitOpsKafka.Core.Certificates;
 
 /// <summary>
 /// A certificate with its private key and intermediate certificates. Immutable. Its string form never contains the key.

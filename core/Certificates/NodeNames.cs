@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Certificates;
+namespace GitOpsKafka.Core.Certificates;
 
 /// <summary>The names by which one node is reachable. Immutable.</summary>
 /// <param name="Pod">The name of the node's pod.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Certificates;
+namespace GitOpsKafka.Core.Certificates;
 
 /// <summary>
 /// A private key in PEM format that is redacted in its string form. Only <see cref="Reveal"/> returns the text.

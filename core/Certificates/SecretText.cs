@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using System.Text;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Platform.Certificates;
+namespace GitOpsKafka.Core.Certificates;
 
 /// <summary>Reads the data of a Secret as text. Pure.</summary>
 public static class SecretText

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace GitOpsKafka.Platform.Certificates;
+namespace GitOpsKafka.Core.Certificates;
 
 /// <summary>A loaded ECDSA or RSA private key. The key stays in memory until it is disposed.</summary>
 internal sealed class SigningKey : IDisposable

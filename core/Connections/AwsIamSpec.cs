@@ -1,8 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Platform.Connections;
+namespace GitOpsKafka.Core.Connections;
 
 /// <summary>The parameters of Amazon MSK's IAM access control. Immutable.</summary>
 public sealed record AwsIamSpec

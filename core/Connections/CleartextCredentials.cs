@@ -1,7 +1,6 @@
 using System.Net;
-using GitOpsKafka.Platform.Rules;
 
-namespace GitOpsKafka.Platform.Connections;
+namespace GitOpsKafka.Core.Connections;
 
 /// <summary>Decides where credentials may be sent without TLS. Pure.</summary>
 internal static class CleartextCredentials

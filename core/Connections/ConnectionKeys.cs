@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Resources;
-using static GitOpsKafka.Platform.Connections.ConnectionSecrets;
+using static GitOpsKafka.Core.Connections.ConnectionSecrets;
 
-namespace GitOpsKafka.Platform.Connections;
+namespace GitOpsKafka.Core.Connections;
 
 /// <summary>Lists the Secret keys that <see cref="ConnectionSecrets"/> reads for a connection. Pure.</summary>
 internal static class ConnectionKeys

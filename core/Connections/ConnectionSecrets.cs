@@ -1,8 +1,6 @@
 using System.Diagnostics;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Connections;
+namespace GitOpsKafka.Core.Connections;
 
 /// <summary>Resolves the spec of a connection with the contents of its Secrets. Pure.</summary>
 /// <param name="readSecret">Returns the data of the Secret with a name as text, or null if it does not exist.</param>

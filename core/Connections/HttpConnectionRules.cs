@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Connections;
+namespace GitOpsKafka.Core.Connections;
 
 /// <summary>CONN-10 to CONN-12: validates the <c>spec.connection</c> of a resource for a REST API.</summary>
 internal static class HttpConnectionRules

@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Connections;
+namespace GitOpsKafka.Core.Connections;
 
 /// <summary>
 /// The source of an <c>Authorization</c> header. A closed hierarchy. Immutable. Its string form contains no

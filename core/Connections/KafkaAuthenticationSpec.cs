@@ -1,8 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Connections;
+namespace GitOpsKafka.Core.Connections;
 
 /// <summary>The mechanism with which GitOpsKafka authenticates to Kafka, and its Secret. Immutable.</summary>
 public sealed record KafkaAuthenticationSpec

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace GitOpsKafka.Platform.Connections;
+namespace GitOpsKafka.Core.Connections;
 
 /// <summary>The mechanism with which GitOpsKafka authenticates to a Kafka cluster that it does not run.</summary>
 public enum KafkaAuthenticationType

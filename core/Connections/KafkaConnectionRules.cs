@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
 
-namespace GitOpsKafka.Platform.Connections;
+namespace GitOpsKafka.Core.Connections;
 
 /// <summary>CONN-01 to CONN-06: validates the <c>spec.connection</c> of a resource.</summary>
 internal static partial class KafkaConnectionRules

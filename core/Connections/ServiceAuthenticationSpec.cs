@@ -1,8 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Connections;
+namespace GitOpsKafka.Core.Connections;
 
 /// <summary>The scheme with which GitOpsKafka authenticates to a REST API, and its Secret. Immutable.</summary>
 public sealed record ServiceAuthenticationSpec

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace GitOpsKafka.Platform.Connections;
+namespace GitOpsKafka.Core.Connections;
 
 /// <summary>The scheme with which GitOpsKafka authenticates to a REST API that it does not run.</summary>
 public enum ServiceAuthenticationType

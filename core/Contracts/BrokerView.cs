@@ -1,3 +1,3 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 public sealed record BrokerView(int Id, string Host, int Port, string? Rack);

@@ -1,6 +1,6 @@
 using System.Buffers.Text;
 
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>
 /// Identifies the directory in which a controller stores the metadata log. With a different disk, the controller is a

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>A range of feature levels. Both ends are inclusive.</summary>
 public sealed record FeatureLevels(int Lowest, int Highest);

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>A member of a consumer group. The client chooses its ids, so they can be any text. Immutable.</summary>
 /// <param name="InstanceId">Null unless the member is static.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>A Kafka request that changes nothing, and that any broker can serve.</summary>
 /// <typeparam name="TResponse">The parsed response.</typeparam>

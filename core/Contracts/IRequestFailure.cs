@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>A failed request to a server, as planning and statuses see it. Immutable.</summary>
 public interface IRequestFailure

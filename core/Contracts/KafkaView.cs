@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>The identity and the brokers of a Kafka cluster, as Kafka reports them. Immutable.</summary>
 /// <param name="Brokers">The live brokers, sorted by id.</param>

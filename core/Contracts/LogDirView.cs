@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>A log directory of a broker and the file system that contains it. Immutable. Source: KIP-827.</summary>
 /// <param name="TotalBytes">

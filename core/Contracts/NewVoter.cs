@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>A controller that is to be added to the quorum as a voter. Immutable. Source: KIP-853.</summary>
 /// <param name="Directory">The directory id that the quorum reports for the controller while it is an observer.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>
 /// A value that was observed, or the reason why it could not be observed. An unknown value must not be treated as

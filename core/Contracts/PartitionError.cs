@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>The error for one partition in a request that covers many partitions. Immutable.</summary>
 /// <param name="Code">The Kafka error code. Source: https://kafka.apache.org/protocol#protocol_error_codes.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>Identifies a partition by its topic and number. Immutable, with value equality.</summary>
 /// <param name="Number">The partition number, starting at 0.</param>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>A partition as Kafka reports it. Immutable, and compared by content.</summary>
 /// <param name="Leader">The id of the leader; null while there is no leader.</param>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>The KRaft quorum as its leader reports it. Immutable. Source: KIP-595 and KIP-836.</summary>
 /// <param name="Leader">The node id of the leader; null while there is no leader.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>
 /// The clients that a quota applies to: those of a user, those with a client id, those with both, or those that connect

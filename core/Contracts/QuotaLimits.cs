@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>
 /// The quotas of a <see cref="QuotaEntity"/>, each greater than 0. A quota that is not set is null, and the quota of a

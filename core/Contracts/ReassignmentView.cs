@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>A partition reassignment that is in progress. Immutable. Source: KIP-455.</summary>
 /// <param name="Replicas">All current replicas, including those that are being added or removed.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>The rebalance protocol of a consumer group.</summary>
 public enum RebalanceProtocol

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>Thrown when Kafka, Kafka Connect or a schema registry rejects a request or is unreachable.</summary>
 /// <param name="isRejection">

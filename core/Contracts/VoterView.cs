@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts;
 
 /// <summary>The replication state of one voter or observer. Immutable.</summary>
 /// <param name="Lag">The number of metadata log records that the node lacks.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>The inclusive minimum and maximum of a value, length or count. Null means unbounded. Immutable.</summary>
 public readonly record struct Bounds(decimal? Min, decimal? Max)

@@ -1,8 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>
 /// Generates the schema of a kind with the rules that CEL can express, as <c>x-kubernetes-validations</c>. Source:

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>
 /// The generated files: the CRDs in <c>manifests/crds</c>, the admission policies in <c>manifests/install</c>, and the

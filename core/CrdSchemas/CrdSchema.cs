@@ -1,7 +1,6 @@
 using System.Diagnostics;
-using System.Text.Json.Nodes;
 
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>
 /// Converts a schema to a structural OpenAPI v3 schema. <see cref="CelSchema"/> adds the CEL rules. Source:

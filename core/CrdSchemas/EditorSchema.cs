@@ -1,10 +1,7 @@
 using System.Text.Encodings.Web;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Resources;
-using static GitOpsKafka.Platform.CrdSchemas.CrdSchema;
+using static GitOpsKafka.Core.CrdSchemas.CrdSchema;
 
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>
 /// Generates the JSON Schema with which editors complete and check manifests. It accepts any document of another API

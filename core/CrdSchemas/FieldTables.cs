@@ -1,6 +1,4 @@
-using System.Text.Json;
-
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>
 /// Renders the fields of an object as Markdown tables. An object with many fields gets its own table, and objects with

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>
 /// The manifests in <c>docs/examples</c>. There is one for each kind, and together they form one platform. Thread-safe.

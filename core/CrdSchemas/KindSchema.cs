@@ -1,7 +1,4 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>The schema of one kind. Built once per kind. Immutable and thread-safe.</summary>
 public sealed class KindSchema

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Core.Rules.General;
 
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>
 /// The schema of the fields around <c>spec</c> (<c>apiVersion</c>, <c>kind</c> and <c>metadata</c>), for a manifest and

@@ -1,8 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>
 /// Checks one value whose content <see cref="SchemaCheck"/> does not visit: a scalar, or a value of the wrong type.

@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
 
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>Describes the expected and the actual value in the message of a schema violation.</summary>
 internal static class SchemaMessages

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>
 /// The schema of one value in a resource. A closed hierarchy that <see cref="SchemaReflection"/> builds from the C#

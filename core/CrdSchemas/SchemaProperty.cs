@@ -1,7 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>A field of an object. Immutable.</summary>
 /// <param name="Name">The name in JSON.</param>

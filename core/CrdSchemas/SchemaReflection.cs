@@ -1,12 +1,9 @@
-using System.Collections.Immutable;
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Reflection;
-using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>
 /// Builds schemas from C# types. The fields and their names come from the serializer options in

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>
 /// The ids of schema violations. They are stable, because they appear in events and in webhook responses.

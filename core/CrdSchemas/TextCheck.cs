@@ -1,7 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>Checks one string for <see cref="ScalarCheck"/>.</summary>
 internal static class TextCheck

@@ -1,7 +1,6 @@
-using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>
 /// A regular expression that a string must match. Thread-safe. Use only syntax that .NET and Go's RE2 interpret the

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.CrdSchemas;
+namespace GitOpsKafka.Core.CrdSchemas;
 
 /// <summary>Suggests the known word that an author most likely meant.</summary>
 public static class WordSuggestion

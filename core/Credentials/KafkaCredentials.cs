@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 
-namespace GitOpsKafka.Platform.Credentials;
+namespace GitOpsKafka.Core.Credentials;
 
 /// <summary>
 /// The truststore and client certificate with which the worker and the reconciler connect to a cluster that uses

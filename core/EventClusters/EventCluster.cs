@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Platform.EventClusters;
+namespace GitOpsKafka.Core.EventClusters;
 
 /// <summary>
 /// The Kafka cluster that GitOpsKafka runs for its own event topic: a KafkaCluster, a KafkaTopic and two KafkaUsers.

@@ -1,6 +1,4 @@
-using System.Text.Json;
-
-namespace GitOpsKafka.Platform.EventClusters;
+namespace GitOpsKafka.Core.EventClusters;
 
 /// <summary>The values from which the default manifests of the event cluster are built. Immutable.</summary>
 /// <param name="Namespace">The namespace in which GitOpsKafka is installed.</param>

@@ -1,14 +1,6 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.EventClusters;
+namespace GitOpsKafka.Core.EventClusters;
 
 /// <summary>One entry of a <see cref="RequestQueue"/>. Immutable.</summary>
 /// <param name="Key">The key in the ConfigMap. Keys sort in the order of the queue.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>One raw record of the event topic. Immutable.</summary>
 /// <param name="Key">The record key; empty if the record has none.</param>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>The result of verifying the whole audit log. Immutable.</summary>
 /// <param name="Records">The number of records that were checked.</param>

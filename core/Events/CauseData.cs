@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Planning;
 
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>The serialized form of a <see cref="Planning.Cause"/>. Immutable.</summary>
 /// <param name="Kind"><c>commit</c>, <c>kubectl</c>, <c>drift</c> or <c>automatic</c>.</param>

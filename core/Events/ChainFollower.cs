@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>A chain head in an audit checkpoint. Immutable.</summary>
 /// <param name="Time">The timestamp of the chain's newest record when the head was stored.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>The newest link in the chain of one producer. The next event continues from it. Immutable.</summary>
 /// <param name="Sequence">0 before the first event.</param>

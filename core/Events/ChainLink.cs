@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>One record, read as a link of a hash chain.</summary>
 internal sealed class ChainLink

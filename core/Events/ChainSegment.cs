@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>
 /// A run of consecutive links of one producer. The links between the first and the last are not kept in memory. Not

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>
 /// Collects the links of one producer, which can arrive in any order. Each run of links that fit together becomes one

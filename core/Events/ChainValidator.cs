@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>Validates the hash chain of one producer, segment by segment.</summary>
 internal sealed class ChainValidator

@@ -1,7 +1,6 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Sla;
 
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>
 /// What the canary measured during a change. Fields that are added later must be optional. Immutable.

@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing;
 
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>
 /// The serialized progress of replicas that are being copied. Fields that are added later must be optional. Immutable.

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>The result of decoding one record. A closed hierarchy. Immutable.</summary>
 public closed record DecodedEvent

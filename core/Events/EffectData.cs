@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Planning;
 
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>
 /// The serialized form of an <see cref="Effect"/>. It serves only display and counting, because workers plan their own

@@ -1,9 +1,4 @@
-using System.Globalization;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>All attributes of an event except its data. Immutable.</summary>
 internal sealed record EventAttributes(

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>
 /// Computes the hash chain of one producer: <c>chain = SHA-256(chain of the previous event ‖ canonical JSON of this

@@ -1,11 +1,7 @@
 using System.Buffers;
-using System.Globalization;
-using System.Text;
-using System.Text.Json;
 using System.Text.Unicode;
-using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>
 /// Converts between an <see cref="EventEnvelope"/> and bytes. The format is CloudEvents 1.0 JSON in structured mode,

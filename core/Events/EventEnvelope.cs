@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>
 /// One event as it is stored in the event topic, with its CloudEvents 1.0 attributes and its position in the chain of

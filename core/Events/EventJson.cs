@@ -1,11 +1,8 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>
 /// The JSON options for event data: property names and enum members are in camelCase, nulls are written, and resource

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>Maps each CloudEvents type to its record type. A test verifies that the map is complete.</summary>
 public static class EventTypes

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>
 /// One uninterrupted period in which a process holds a Kubernetes Lease. It is the fencing token of the events that the

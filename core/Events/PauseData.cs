@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>
 /// A pause of a change because an error budget burns too fast. Fields that are added later must be optional. Immutable.

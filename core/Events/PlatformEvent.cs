@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>The data of one event in the audit log, without its envelope. A closed hierarchy. Immutable.</summary>
 public closed record PlatformEvent

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>
 /// An event with its position in the chain and the exact bytes that are sent to the event topic. Immutable.

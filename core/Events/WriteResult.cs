@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Events;
+namespace GitOpsKafka.Core.Events;
 
 /// <summary>How a server responded to a write.</summary>
 public enum WriteResult

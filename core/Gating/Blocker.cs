@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Gating;
+namespace GitOpsKafka.Core.Gating;
 
 /// <summary>What can stop an effect. If several apply, the <see cref="EffectGate"/> reports the first.</summary>
 public enum Blocker

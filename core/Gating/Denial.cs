@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Gating;
+namespace GitOpsKafka.Core.Gating;
 
 /// <summary>Why an effect may not proceed now. Immutable.</summary>
 /// <param name="WaitingFor">A phrase that follows "waiting for".</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Gating;
+namespace GitOpsKafka.Core.Gating;
 
 /// <summary>What an effect can harm, which decides what it waits for. See docs/reference/waits.md.</summary>
 public enum EffectClass

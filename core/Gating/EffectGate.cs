@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Gating;
+namespace GitOpsKafka.Core.Gating;
 
 /// <summary>Decides whether an effect may proceed now. Pure.</summary>
 public static class EffectGate

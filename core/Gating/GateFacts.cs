@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Gating;
+namespace GitOpsKafka.Core.Gating;
 
 /// <summary>The input of the <see cref="EffectGate"/>. No default value stops an effect. Immutable.</summary>
 public sealed record GateFacts

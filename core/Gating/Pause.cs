@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Gating;
+namespace GitOpsKafka.Core.Gating;
 
 /// <summary>
 /// A user's request to stop until further notice. A suspension and the annotations that pause restarts and hold pods

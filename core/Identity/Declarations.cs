@@ -1,11 +1,6 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Identity;
+namespace GitOpsKafka.Core.Identity;
 
 /// <summary>
 /// Finds the resources that declare the same topic, user, subject or connector, in any namespace and through any

@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Identity;
+namespace GitOpsKafka.Core.Identity;
 
 /// <summary>GEN-140: finds two resources that manage one object through different parents.</summary>
 internal static class DuplicateRules

@@ -1,10 +1,7 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Incremental;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Planning.Incremental;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Identity;
+namespace GitOpsKafka.Core.Identity;
 
 /// <summary>
 /// Decides which of two resources manages an object that both declare: the older one. The rules miss such a pair if it

@@ -1,10 +1,6 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Identity;
+namespace GitOpsKafka.Core.Identity;
 
 /// <summary>
 /// Turns the deletion of a resource into a handover if another resource, its successor, still declares the same topic,

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Identity;
+namespace GitOpsKafka.Core.Identity;
 
 /// <summary>A resource that manages a topic, user, subject or connector, which it can hand over to another.</summary>
 internal interface IServerObject

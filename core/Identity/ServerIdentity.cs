@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Core.Connections;
 
-namespace GitOpsKafka.Platform.Identity;
+namespace GitOpsKafka.Core.Identity;
 
 /// <summary>A resource that stands for a Kafka cluster, a schema registry or a Connect cluster.</summary>
 internal interface IServerResource

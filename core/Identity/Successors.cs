@@ -1,10 +1,7 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Identity;
+namespace GitOpsKafka.Core.Identity;
 
 /// <summary>
 /// Finds the resources that still declare the object of a removed resource, in all sources and outside Git. It serves

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds;
+namespace GitOpsKafka.Core.Kinds;
 
 /// <summary>
 /// How long a change may take. Each class has its own concurrency limit, so long changes never delay short ones.

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Platform.Kinds;
+namespace GitOpsKafka.Core.Kinds;
 
 /// <summary>Describes the deletion of a resource of one kind. Immutable.</summary>
 /// <param name="Risk">The risk of deleting the resource.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds;
+namespace GitOpsKafka.Core.Kinds;
 
 /// <summary>
 /// A type of object whose deletion cannot be undone, so that it must pass the deletion gate. Immutable.

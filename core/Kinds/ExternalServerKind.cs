@@ -1,10 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Platform.Kinds;
+namespace GitOpsKafka.Core.Kinds;
 
 /// <summary>
 /// The base class of a kind that describes a server that GitOpsKafka connects to but does not run. Such a resource has

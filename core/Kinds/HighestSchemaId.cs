@@ -1,9 +1,6 @@
 using System.ComponentModel;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds;
+namespace GitOpsKafka.Core.Kinds;
 
 /// <summary>
 /// The highest ID that a Schema has recorded in one context of a registry. The status of the registry keeps it, because

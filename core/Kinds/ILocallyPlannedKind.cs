@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Incremental;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Planning.Incremental;
 
-namespace GitOpsKafka.Platform.Kinds;
+namespace GitOpsKafka.Core.Kinds;
 
 /// <summary>
 /// The definition of a kind whose plan reads only the <see cref="ResourceDifference"/> and the result of

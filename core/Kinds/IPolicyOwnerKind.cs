@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Kinds;
+namespace GitOpsKafka.Core.Kinds;
 
 /// <summary>The definition of a kind whose <c>spec.policies</c> apply to its dependents. See decision 0076.</summary>
 public interface IPolicyOwnerKind

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds;
+namespace GitOpsKafka.Core.Kinds;
 
 /// <summary>The definition of a kind whose rules depend on a profile and can be waived by exceptions.</summary>
 public interface IProfiledKind

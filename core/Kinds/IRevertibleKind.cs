@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds;
+namespace GitOpsKafka.Core.Kinds;
 
 /// <summary>
 /// The definition of a kind whose changes can be blocked after kubectl has applied them. The transition rules allow

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Core.Rules.General;
 
-namespace GitOpsKafka.Platform.Kinds;
+namespace GitOpsKafka.Core.Kinds;
 
 /// <summary>The definition of a kind that runs pods. The general rules for pods apply to such a kind.</summary>
 public interface IWorkloadKind

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Approvals;
 
-namespace GitOpsKafka.Platform.Kinds;
+namespace GitOpsKafka.Core.Kinds;
 
 /// <summary>
 /// Keeps the last approval of a loss of schema IDs in the status of a registry. The IDs that were recorded under another

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds;
+namespace GitOpsKafka.Core.Kinds;
 
 /// <summary>How the resources of a kind are reconciled.</summary>
 public enum KindCategory

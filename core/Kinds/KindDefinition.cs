@@ -1,17 +1,10 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.FollowUps;
-using GitOpsKafka.Platform.Planning.Incremental;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Core.Planning.FollowUps;
+using GitOpsKafka.Core.Planning.Incremental;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Kinds;
+namespace GitOpsKafka.Core.Kinds;
 
 /// <summary>
 /// Answers every question that generic code has about one kind. Derive from <see cref="KindDefinition{TResource}"/>:

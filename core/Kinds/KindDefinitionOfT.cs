@@ -1,10 +1,6 @@
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Identity;
 
-namespace GitOpsKafka.Platform.Kinds;
+namespace GitOpsKafka.Core.Kinds;
 
 /// <summary>The base class of a kind's definition. It passes typed resources to the module.</summary>
 /// <typeparam name="TResource">The typed resource. Its name must be the name of the kind.</typeparam>

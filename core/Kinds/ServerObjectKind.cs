@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds;
+namespace GitOpsKafka.Core.Kinds;
 
 /// <summary>The base class of a kind that runs no pods and generates no objects.</summary>
 public abstract class ServerObjectKind<TResource>(string plural) : KindDefinition<TResource>(plural)

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Lag;
+namespace GitOpsKafka.Core.Lag;
 
 /// <summary>A consumer group and its lag. Immutable.</summary>
 /// <param name="State">

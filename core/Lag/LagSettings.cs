@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Platform.Lag;
+namespace GitOpsKafka.Core.Lag;
 
 /// <summary>How the consumer lag of one cluster is polled. Immutable.</summary>
 public sealed record LagSettings(TimeSpan Interval)

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Lag;
+namespace GitOpsKafka.Core.Lag;
 
 /// <summary>The consumer groups of one cluster and their lag, after one poll. Immutable.</summary>
 public sealed class LagSnapshot

@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
-using GitOpsKafka.Platform.Observation;
 
-namespace GitOpsKafka.Platform.Lag;
+namespace GitOpsKafka.Core.Lag;
 
 /// <summary>
 /// The end offsets of one partition over time, from which the age of a record is estimated. It always has at least one

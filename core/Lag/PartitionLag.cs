@@ -1,7 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Platform.Lag;
+namespace GitOpsKafka.Core.Lag;
 
 /// <summary>The lag of a consumer group in one partition. Immutable.</summary>
 /// <param name="Committed">Null if the group has not committed an offset.</param>

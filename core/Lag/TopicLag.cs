@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Lag;
+namespace GitOpsKafka.Core.Lag;
 
 /// <summary>
 /// The lag of a consumer group in one topic. The totals ignore partitions without a committed offset. Immutable.

@@ -1,14 +1,9 @@
 using System.Buffers;
 using System.Text.Encodings.Web;
-using System.Text.Json;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.CrdSchemas;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests;
 
 /// <summary>
 /// Checks a tree against the schema of its kind and reads the resource. Not thread-safe; one per file.

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using System.Text;
-using System.Text.Json;
-
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests;
 
 /// <summary>
 /// Builds one tree for each value in a JSON text. YAML parsers cannot read all JSON: they reject several values in a

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using System.Text;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests;
 
 /// <summary>
 /// Finds the resources that one commit added, changed or removed. It parses only the documents whose text differs.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests;
 
 /// <summary>The limits of the parser, and the default namespace. docs/limits.md lists them. Immutable.</summary>
 public sealed record ManifestLimits

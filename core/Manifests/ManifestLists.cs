@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests;
 
 /// <summary>Unpacks lists of objects, such as the <c>List</c> that <c>kubectl get</c> prints.</summary>
 internal static class ManifestLists

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests;
 
 /// <summary>
 /// One value of a YAML or JSON document, with its position. Aliases share the node of their anchor.

@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests;
 
 /// <summary>
 /// Prepares a document for the schema check. It removes null fields, as the API server does, and reports the

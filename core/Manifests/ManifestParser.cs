@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests;
 
 /// <summary>
 /// Reads the resources of a YAML or JSON file as kubectl does, and skips the documents that belong to other tools.

@@ -1,9 +1,8 @@
 using System.Buffers;
-using System.Text;
 using System.Text.RegularExpressions;
 using System.Text.Unicode;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests;
 
 /// <summary>Decodes a file, and finds the errors that are visible without parsing it.</summary>
 internal static partial class ManifestText

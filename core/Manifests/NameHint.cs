@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests;
 
 /// <summary>
 /// Kafka allows names that Kubernetes does not, such as <c>Order_Events</c>. This class extends the error about such a

@@ -1,8 +1,7 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests;
 
 /// <summary>
 /// Decides whether a document is meant for GitOpsKafka. The resource of a skipped document would be pruned, so a

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests;
 
 /// <summary>Loads the file that <c>spec.schemaFile</c> names in the document that starts at a line.</summary>
 public delegate SchemaFileContent SchemaFileResolver(int line, string path);

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests;
 
 /// <summary>
 /// Removes the fields that the API server and GitOpsKafka set, so that the output of <c>kubectl get -o yaml</c> and of

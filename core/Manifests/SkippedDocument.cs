@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests;
 
 /// <summary>A document of another API group, or a document that is not a Kubernetes object. Immutable.</summary>
 /// <param name="Line">The 1-based line on which the document begins.</param>

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests;
 
 /// <summary>
 /// A position in a file. Lines and columns start at 1, and columns count UTF-16 code units. Line 0 refers to the whole

@@ -1,10 +1,7 @@
 using System.Buffers;
-using System.Globalization;
 using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json;
 
-namespace GitOpsKafka.Platform.Objects;
+namespace GitOpsKafka.Core.Objects;
 
 /// <summary>
 /// Writes JSON in the canonical form of RFC 8785 (JSON Canonicalization Scheme), for hashing. The form has no

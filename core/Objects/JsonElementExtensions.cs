@@ -1,6 +1,4 @@
-using System.Text.Json;
-
-namespace GitOpsKafka.Platform.Objects;
+namespace GitOpsKafka.Core.Objects;
 
 /// <summary>Reads the optional fields of untyped JSON. A value that is not an object has no fields. Pure.</summary>
 public static class JsonElementExtensions

@@ -1,7 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Objects;
+namespace GitOpsKafka.Core.Objects;
 
 /// <summary>An entry of <c>status.conditions</c>, read without parsing its object. Missing text is empty.</summary>
 public readonly struct LiveCondition(JsonElement json)

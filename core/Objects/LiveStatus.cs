@@ -1,7 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Objects;
+namespace GitOpsKafka.Core.Objects;
 
 /// <summary>
 /// The status of a live object, read without parsing the rest of the object. It has the fields of Kubernetes' own kinds

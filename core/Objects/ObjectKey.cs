@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
-
-namespace GitOpsKafka.Platform.Objects;
+namespace GitOpsKafka.Core.Objects;
 
 /// <summary>
 /// Identifies an object in the Kubernetes API. Keys are ordered by kind, namespace and name (ordinal). Immutable.

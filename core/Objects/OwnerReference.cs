@@ -1,7 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Objects;
+namespace GitOpsKafka.Core.Objects;
 
 /// <summary>An entry of <c>metadata.ownerReferences</c>. Immutable.</summary>
 public sealed record OwnerReference(string Group, string Kind, string Name, string Uid, bool IsController)

@@ -1,9 +1,7 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 
-namespace GitOpsKafka.Platform.Objects;
+namespace GitOpsKafka.Core.Objects;
 
 /// <summary>
 /// The <c>managedFields</c> of a cached resource. They take a third of the memory of a topic, and most topics differ

@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 
-namespace GitOpsKafka.Platform.Objects;
+namespace GitOpsKafka.Core.Objects;
 
 /// <summary>
 /// Compares two versions of an immutable dictionary. If the steps between them were recorded, the cost depends only on

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>
 /// The values that one broker has for one setting, in order of precedence. Null means that the setting is not set at

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>The configuration that the running brokers of a cluster use. Immutable.</summary>
 /// <param name="ClusterId">The Kafka cluster id of the cluster that responded.</param>

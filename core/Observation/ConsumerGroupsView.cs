@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>The consumer groups of a cluster, as their coordinators report them. Immutable.</summary>
 /// <param name="Groups">The groups, sorted by id.</param>

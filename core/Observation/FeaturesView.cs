@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>
 /// The feature levels that a cluster uses, and those that its brokers support. Immutable. Source: KIP-584 and KIP-1022.

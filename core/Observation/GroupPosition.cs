@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>The committed offsets of one group, or the start offsets of a share group. Immutable.</summary>
 public sealed record GroupPosition(bool HasMembers, IReadOnlyDictionary<PartitionId, StoredOffset> Offsets);

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>The health of a Kafka cluster, as Kafka reports it. Immutable.</summary>
 /// <param name="Partitions">The partitions of all topics, including internal topics, in no particular order.</param>

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>The effective log levels of the nodes of a cluster. Immutable.</summary>
 /// <param name="Pods">The levels by <see cref="KeyOf"/> and logger. Those of a missing pod are unknown.</param>

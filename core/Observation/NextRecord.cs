@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>The result of a search for the first committed record in a range of offsets. Immutable.</summary>
 /// <param name="Offset">The range has only transaction markers and aborted records before this offset.</param>

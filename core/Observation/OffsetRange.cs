@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>The offsets that a consumer can read from a partition. Immutable.</summary>
 /// <param name="Start">The first offset that retention has not deleted.</param>

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>The endpoints of all controllers that a cluster must have. Immutable.</summary>
 /// <param name="Listener">The name of the listener that the endpoints belong to.</param>

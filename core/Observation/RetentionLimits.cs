@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>The limits at which Kafka deletes the records of a topic, including inherited ones. Immutable.</summary>
 /// <param name="Age">Null if the topic does not delete records by age.</param>

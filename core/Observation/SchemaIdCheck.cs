@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>The result of comparing recorded schema IDs with a registry. Immutable.</summary>
 /// <param name="Acceptance">The value with which a user last accepted a loss of IDs; null if there is none.</param>

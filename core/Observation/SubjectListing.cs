@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>The subjects of an external registry that were queried. Immutable.</summary>
 /// <param name="Subjects">The subjects by name. The state of a subject that is not listed is unknown.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>The offset and the timestamp of a record. Immutable.</summary>
 public sealed record TimedOffset(long Offset, DateTimeOffset Timestamp);

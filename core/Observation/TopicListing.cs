@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>
 /// The topics of a cluster, as far as the client may read them. A topic that is in neither collection does not exist, or

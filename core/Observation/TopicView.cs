@@ -1,8 +1,6 @@
 using System.Buffers.Text;
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>A topic as Kafka reports it. Immutable, and compared by content.</summary>
 /// <param name="Config">The topic-level configuration, without the broker defaults.</param>

@@ -1,6 +1,6 @@
 using System.Collections;
 
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>Compares the views of servers. Pure.</summary>
 public static class ViewEquality

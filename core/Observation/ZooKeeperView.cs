@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation;
 
 /// <summary>What ZooKeeper stores about a Kafka cluster and its migration to KRaft. Immutable.</summary>
 /// <param name="ClusterId">Null before the first broker has started.</param>

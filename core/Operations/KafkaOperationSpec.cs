@@ -1,8 +1,6 @@
 using System.ComponentModel;
-using System.Text.Json;
-using GitOpsKafka.Platform.Status;
 
-namespace GitOpsKafka.Platform.Operations;
+namespace GitOpsKafka.Core.Operations;
 
 /// <summary>What was requested, and by whom. The API server rejects every change. Immutable.</summary>
 public sealed record KafkaOperationSpec

@@ -1,8 +1,6 @@
 using System.ComponentModel;
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Operations;
+namespace GitOpsKafka.Core.Operations;
 
 /// <summary>How far an operation has come. Immutable.</summary>
 public sealed record KafkaOperationStatus

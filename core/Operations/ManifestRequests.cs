@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Operations;
+namespace GitOpsKafka.Core.Operations;
 
 /// <summary>Finds the requests in manifests whose type <see cref="OperationType.MustArrive"/>. Pure.</summary>
 public static class ManifestRequests

@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Operations;
+namespace GitOpsKafka.Core.Operations;
 
 /// <summary>
 /// Finds observed records without a scan, because one commit can delay thousands of deletions, each of which looks up

@@ -1,9 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Operations;
+namespace GitOpsKafka.Core.Operations;
 
 /// <summary>Identifies a request in Kafka's terms, so that it survives renames. Immutable.</summary>
 /// <param name="Type">A fixed name in lowercase words with hyphens, such as <c>group-reset</c>.</param>

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Operations;
+namespace GitOpsKafka.Core.Operations;
 
 /// <summary>The API of <see cref="KafkaOperation"/>. No manifest declares this kind, so it has no module.</summary>
 public sealed class OperationKind : ResourceKind

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Operations;
+namespace GitOpsKafka.Core.Operations;
 
 /// <summary>The phase of an operation. All phases after <see cref="Running"/> are results.</summary>
 public enum OperationPhase

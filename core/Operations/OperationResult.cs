@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Operations;
+namespace GitOpsKafka.Core.Operations;
 
 /// <summary>How an operation has ended. Immutable.</summary>
 /// <param name="Message">The explanation, if the result needs one.</param>

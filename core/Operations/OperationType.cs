@@ -1,12 +1,7 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Planning.FollowUps;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Planning.FollowUps;
 
-namespace GitOpsKafka.Platform.Operations;
+namespace GitOpsKafka.Core.Operations;
 
 /// <summary>
 /// Defines a one-time operation: <see cref="FindRequests"/> reads its inputs, and its step runs from the record that each

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Platform.Operations;
+namespace GitOpsKafka.Core.Operations;
 
 /// <summary>Compares requests with their records. No other code creates the record of a request. Pure.</summary>
 public static class RecordPlanning

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Operations;
+namespace GitOpsKafka.Core.Operations;
 
 /// <summary>One write of a record. Immutable.</summary>
 /// <param name="Record">The record with its stored status.</param>

@@ -1,10 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Platform.Operations;
+namespace GitOpsKafka.Core.Operations;
 
 /// <summary>Who has made a request. The members have the meaning of those of <see cref="KafkaOperationSpec"/>.</summary>
 public sealed record RequestOrigin(string Cause, string? Commit, string? RequestedBy)

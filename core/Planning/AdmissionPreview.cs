@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning.Outlines;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Planning.Outlines;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning;
 
 /// <summary>
 /// Predicts the webhook's denials and warnings for the changes of a plan, by running the rules on the live resource and

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning;
 
 /// <summary>The reason why a change is needed. A closed hierarchy. Immutable.</summary>
 public closed record Cause

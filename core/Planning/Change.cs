@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning;
 
 /// <summary>The work that brings one resource to its desired state. Immutable.</summary>
 /// <param name="Id">

@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning;
 
 /// <summary>The desired state of one resource, from Git or applied with kubectl. Immutable.</summary>
 /// <param name="Value">The typed resource, with defaults.</param>

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using System.Text;
-using System.Text.Json;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning;
 
 /// <summary>Prepares deltas for an event. It redacts secrets and truncates the deltas to fit. Pure.</summary>
 public static class EventDeltas

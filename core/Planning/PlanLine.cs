@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning;
 
 /// <summary>A line of a printed plan, and what it reports. Immutable.</summary>
 public sealed record PlanLine(string Text, PlanLineKind Kind = PlanLineKind.Plain);

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning;
 
 /// <summary>The safety limits of a plan. Immutable.</summary>
 public sealed record PlanPolicy

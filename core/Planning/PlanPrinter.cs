@@ -1,10 +1,7 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Planning.FollowUps;
-using GitOpsKafka.Platform.Planning.Outlines;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Planning.FollowUps;
+using GitOpsKafka.Core.Planning.Outlines;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning;
 
 /// <summary>
 /// Formats a plan as lines of text. Each change has one block with its deltas, its effects in order, and its risks. The

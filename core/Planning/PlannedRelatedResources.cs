@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning;
 
 /// <summary>
 /// Provides the related resources that the webhook sees once a plan is applied. A resource that the plan leaves alone

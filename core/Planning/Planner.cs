@@ -1,15 +1,11 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Incremental;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Planning.Incremental;
+using GitOpsKafka.Core.Policies;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning;
 
 /// <summary>
 /// Decides what must change. The planner is pure: it uses no clock or I/O, and equal inputs produce a byte-identical

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning;
 
 /// <summary>
 /// Plans only the first effect of a change, which applies the resource itself. That effect is the same for every kind

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning;
 
 /// <summary>Changes the log levels of running pods, without a restart. Immutable.</summary>
 /// <param name="Pods">At least one pod. All have the same desired levels.</param>

@@ -1,12 +1,4 @@
-using System.Globalization;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Policies;
+namespace GitOpsKafka.Core.Policies;
 
 /// <summary>
 /// Identifies the version of a resource that has passed the checks of a worker. It is stored in the status, because

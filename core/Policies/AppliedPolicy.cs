@@ -1,10 +1,7 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Policies;
+namespace GitOpsKafka.Core.Policies;
 
 /// <summary>A policy that applies to a resource. Immutable.</summary>
 /// <param name="Owner">The cluster or the registry that declares the policy.</param>

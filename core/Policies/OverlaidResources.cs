@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Policies;
+namespace GitOpsKafka.Core.Policies;
 
 /// <summary>
 /// Related resources in which some replace those with the same key, such as a cluster with its new policies. Indexes

@@ -1,11 +1,8 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Rules.KafkaSettings;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Policies;
+namespace GitOpsKafka.Core.Policies;
 
 /// <summary>PO-01: validates <c>spec.policies</c> itself.</summary>
 internal static class PolicyDefinitionRules

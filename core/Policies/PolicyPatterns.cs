@@ -1,7 +1,6 @@
-using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Platform.Policies;
+namespace GitOpsKafka.Core.Policies;
 
 /// <summary>Matches the name patterns of policies in linear time. Thread-safe.</summary>
 internal static class PolicyPatterns

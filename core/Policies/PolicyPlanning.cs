@@ -1,9 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Policies;
+namespace GitOpsKafka.Core.Policies;
 
 /// <summary>Blocks the changes of a full plan that a policy does not allow. Pure.</summary>
 internal sealed class PolicyPlanning(Revision revision, ObservedState observed)

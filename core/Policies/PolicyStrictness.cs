@@ -1,7 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Policies;
+namespace GitOpsKafka.Core.Policies;
 
 /// <summary>
 /// Compares the requirements that can block a change which deletes records. Those for users and schemas cannot. Pure.

@@ -1,8 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Policies;
+namespace GitOpsKafka.Core.Policies;
 
 /// <summary>Compares the values of fields and of topic configuration with a <see cref="ValueRange"/>. Pure.</summary>
 internal static class PolicyValues

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>A base class for decorators of <see cref="IConnectApi"/>, which forwards every call.</summary>
 public abstract class DelegatingConnectApi(IConnectApi inner) : IConnectApi

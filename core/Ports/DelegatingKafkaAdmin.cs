@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>
 /// A base class for decorators of <see cref="IKafkaAdmin"/>. Implement <see cref="CallAsync{T}"/> to intercept every

@@ -1,7 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>
 /// A base class for decorators of <see cref="IKubernetesApi"/>. Override <see cref="WriteAsync{T}"/> to intercept all

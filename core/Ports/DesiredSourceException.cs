@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>
 /// Thrown when a source cannot be read, for example because it is unreachable, the branch or path does not exist, or

@@ -1,8 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>The HTTP API of backup pods and restore pods. Thread-safe.</summary>
 public interface IBackupApi

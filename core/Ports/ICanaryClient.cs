@@ -1,7 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Core.Canary;
 
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>
 /// Sends the canary's requests to the brokers of one cluster. Each call is one request to one broker, without retries.

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>Creates the clients with which the canary probes clusters. Thread-safe.</summary>
 public interface ICanaryClientFactory

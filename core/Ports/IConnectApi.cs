@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>
 /// A client for the REST API of one KafkaConnect. Failures throw <see cref="ServerApiException"/>. Implementations are

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>Provides the REST API client of each KafkaConnect. Thread-safe.</summary>
 public interface IConnectApiProvider

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Events;
-
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>Publishes events to the event topic. Thread-safe.</summary>
 public interface IEventPublisher

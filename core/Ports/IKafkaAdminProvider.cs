@@ -1,7 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>Provides the client of each managed Kafka cluster and schema registry. Thread-safe.</summary>
 public interface IKafkaAdminProvider

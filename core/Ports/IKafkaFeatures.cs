@@ -1,7 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>
 /// Reads and upgrades the finalized feature levels of one Kafka cluster. Failures throw

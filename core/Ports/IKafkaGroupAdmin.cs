@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>
 /// Changes the configuration and the offsets of single groups. Failures throw <see cref="ServerApiException"/>.

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>
 /// The requests of a migration from ZooKeeper to KRaft, which no broker in ZooKeeper mode can serve. Failures throw

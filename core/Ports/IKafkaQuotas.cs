@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>
 /// Manages the client quotas of one Kafka cluster. Failures throw <see cref="ServerApiException"/>. Implementations

@@ -1,9 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>
 /// A client for one schema registry. Failures throw <see cref="ServerApiException"/>. "Not found" is a return value,

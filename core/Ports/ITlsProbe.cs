@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>Reads the certificates that TLS servers present. Thread-safe.</summary>
 public interface ITlsProbe

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>Describes one call of an <see cref="IKafkaAdmin"/> to a decorator. Immutable.</summary>
 /// <param name="Operation">The name of a write, such as <c>create-topic</c>, or the method of a read.</param>

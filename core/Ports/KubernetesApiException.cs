@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>Thrown when the API server rejects a request or is unreachable.</summary>
 /// <param name="status">The HTTP status, or 0 if there was no response.</param>

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>The result of a list request.</summary>
 /// <param name="ResourceVersion">

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>Makes a server-side apply conditional on the state of the object. Pure.</summary>
 public static class Preconditions

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>
 /// Thrown when an event could not be stored durably, because the spool is in use, full or broken, or the event is too

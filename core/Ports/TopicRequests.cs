@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Ports;
+namespace GitOpsKafka.Core.Ports;
 
 /// <summary>Constants of Kafka's CreateTopics and CreatePartitions requests.</summary>
 public static class TopicRequests

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>The locations that the generated ConfigMaps of Kafka nodes and Connect workers have in common.</summary>
 internal static class ConfigFiles

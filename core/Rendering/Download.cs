@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>One file that the <see cref="DownloadContainer"/> fetches before a pod starts. Immutable.</summary>
 /// <param name="Name">The name in messages, such as <c>plugin jdbc</c>.</param>

@@ -1,8 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>
 /// Renders the init container that fetches the <see cref="Download"/>s of a pod. It runs the image of GitOpsKafka,

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>
 /// Escapes text for <c>env.value</c>, where the kubelet expands <c>$(NAME)</c> and reduces <c>$$</c> to <c>$</c>.

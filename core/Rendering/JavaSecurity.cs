@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>
 /// The security properties of a node's JVM, which shorten DNS caching. By default, Java caches an address for 30

@@ -1,9 +1,6 @@
-using System.Text;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>
 /// Configures the JMX exporter in a node's JVM. The exporter reloads its configuration when the file changes, so

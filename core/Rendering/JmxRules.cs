@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>
 /// The default rules of the JMX exporter. In addition to the JVM metrics, they export what dashboards and alerts need,

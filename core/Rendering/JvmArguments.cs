@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>Passes <c>jvm.options</c> to the JVM of a node or a Connect worker.</summary>
 internal static class JvmArguments

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>
 /// Converts a label selector to the form that the API server stores, without empty fields. In a field that is compared

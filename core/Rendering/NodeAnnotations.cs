@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>The annotations on a node's pod from which the reason for a restart is derived.</summary>
 public static class NodeAnnotations

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>Renders the parts of a pod that make the files of <see cref="PluginImage"/>s available.</summary>
 internal static class PluginImages

@@ -1,9 +1,4 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>
 /// Applies a <see cref="PodTemplate"/> to a StatefulSet. Names in <see cref="ReservedPodNames"/> are skipped: the rules

@@ -1,6 +1,6 @@
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>Builds the ports, variables, volumes and mounts of pods. Pure.</summary>
 internal static class PodParts

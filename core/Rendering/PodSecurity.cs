@@ -1,6 +1,6 @@
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>
 /// The security contexts of the rendered pods, which meet the restricted Pod Security Standard. Source:

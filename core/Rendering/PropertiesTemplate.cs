@@ -1,6 +1,4 @@
-using System.Text;
-
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>
 /// Writes a Java properties file in which a start script replaces placeholders such as <c>@POD@</c>. Text that only

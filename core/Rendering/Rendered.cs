@@ -1,10 +1,7 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 using k8s;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>Builds the objects and the parts of objects that several kinds generate. Pure.</summary>
 internal static class Rendered

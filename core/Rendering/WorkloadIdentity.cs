@@ -1,9 +1,6 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Rendering;
+namespace GitOpsKafka.Core.Rendering;
 
 /// <summary>The names and labels that all objects of a resource with one StatefulSet share. Immutable.</summary>
 /// <param name="Uid">The UID of the live resource, which owns the objects. Empty if it does not exist yet.</param>

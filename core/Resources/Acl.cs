@@ -2,7 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>
 /// An access control rule for Kafka's authorizer. Immutable. Source:

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>Configures the rebalances that the worker requests when the load is skewed. Immutable.</summary>
 public sealed record AutoRebalancePolicy

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>
 /// The purpose of a cluster, which determines the warnings about the cluster and its topics that become errors.

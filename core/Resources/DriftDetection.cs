@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>Configures drift detection for the Kubernetes objects generated from a resource. Immutable.</summary>
 public sealed record DriftDetection

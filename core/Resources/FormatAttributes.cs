@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>Requires a field to be a DNS subdomain, such as the name of a Secret.</summary>
 [AttributeUsage(AttributeTargets.Property)]

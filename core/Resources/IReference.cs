@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>The value of a field that references another resource. The field determines the default kind.</summary>
 public interface IReference

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>
 /// Identifies the property that is the key of a list entry. Its value must be unique in the list, and the API server

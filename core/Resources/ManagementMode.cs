@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>Whether GitOpsKafka writes to a server that it does not run.</summary>
 public enum ManagementMode

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>The names of the labels, annotations, finalizers and field managers that GitOpsKafka uses.</summary>
 public static class MetadataKeys
@@ -89,7 +87,7 @@ public static class MetadataKeys
 
     /// <summary>
     /// The label and annotations that record where an object came from. They are not part of the desired state. Stored
-    /// resources can also have those whose values are now in <see cref="Planning.AppliedManifest"/>.
+    /// resources can also have those whose values are now in <see cref="AppliedManifest"/>.
     /// </summary>
     public static ImmutableArray<string> Provenance { get; } =
     [

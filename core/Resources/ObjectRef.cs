@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>References an object in the same namespace. The referencing field determines its kind. Immutable.</summary>
 public sealed record ObjectRef : IReference

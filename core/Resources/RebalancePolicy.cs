@@ -1,8 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>Configures when and how fast partitions are reassigned. Immutable.</summary>
 public sealed record RebalancePolicy

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>
 /// The typed form of a resource in the API group <c>gitopskafka.io</c>. Each derived type is one kind. Immutable.

@@ -1,9 +1,7 @@
 using System.Text.Encodings.Web;
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>
 /// Serializes resources as JSON, with camelCase property names, enums as strings and null values omitted. Thread-safe.

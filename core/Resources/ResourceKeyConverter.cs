@@ -1,7 +1,6 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>Converts resource keys to and from <c>Kind/namespace/name</c>. Thread-safe.</summary>
 public sealed class ResourceKeyConverter : JsonConverter<ResourceKey>

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>
 /// The API of a kind: its resource type, its C# type and how kubectl displays it. <see cref="KindDefinition"/> adds the

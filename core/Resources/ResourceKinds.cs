@@ -1,9 +1,7 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>The kinds in the API group <c>gitopskafka.io</c>. Thread-safe.</summary>
 public static class ResourceKinds

@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>The parts of the Kubernetes object metadata that validation and planning use. Immutable.</summary>
 public sealed record ResourceMetadata

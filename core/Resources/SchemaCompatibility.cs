@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>
 /// A compatibility level, which limits how a new version of a schema may differ from earlier versions. Source:

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>The mode of a registry or subject, which determines the allowed operations on its schemas.</summary>
 public enum SchemaMode

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 public enum SchemaType
 {

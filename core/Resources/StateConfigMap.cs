@@ -1,7 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>Renders a ConfigMap that stores state for a resource, and is deleted with that resource. Pure.</summary>
 public static class StateConfigMap

@@ -1,6 +1,4 @@
-using System.Globalization;
-
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources;
 
 /// <summary>Parses timestamps independently of the machine. A time without a zone is in UTC. Pure.</summary>
 public static class TimeText

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>
 /// The part of a rule that CEL can express, so that the API server enforces it while the webhook is unavailable.

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>
 /// The rule and schema violations of one object, without duplicates. If a rule denies a field, its schema violations

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>
 /// The field error types of the API server, plus two of our own for warnings that are plain sentences. Source:

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using System.Text;
-
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>
 /// The path of a field in an object, such as <c>spec.storage.volumes[0].size</c>, or <c>spec.config[log.dirs]</c> for a

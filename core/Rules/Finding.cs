@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>A problem that a check found, before the rule adds its id and severity. Immutable.</summary>
 /// <param name="Severity">Overrides the severity of the rule, if set.</param>

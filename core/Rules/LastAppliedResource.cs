@@ -1,8 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>
 /// Recovers the spec that a worker last applied for a resource that is not managed by Git. A later change may be

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>An empty set of related resources that reports itself as incomplete. Immutable and thread-safe.</summary>
 public sealed class NoRelatedResources : IRelatedResources

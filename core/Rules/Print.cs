@@ -1,9 +1,4 @@
-using System.Globalization;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>Formats values as the API server does in field errors, so that our errors look the same.</summary>
 public static class Print

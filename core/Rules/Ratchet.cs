@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>Implements validation ratcheting: a violation that already existed does not deny an update. Pure.</summary>
 internal static partial class Ratchet

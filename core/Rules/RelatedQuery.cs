@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>One query that a rule sent to the related resources. Immutable.</summary>
 /// <param name="Namespace">Null for a query of all namespaces.</param>

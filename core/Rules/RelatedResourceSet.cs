@@ -1,7 +1,4 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>
 /// A fixed set of related resources, such as a repository at one commit or a snapshot. If keys are duplicated, the

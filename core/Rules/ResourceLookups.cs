@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>Looks up related resources by names that may not have been validated yet.</summary>
 internal static class ResourceLookups

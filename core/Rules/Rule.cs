@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>
 /// One rule: its documentation and its check. The check is pure, so the same input produces the same findings.

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>The description of a rule, as the documentation lists it. Immutable.</summary>
 /// <param name="Id">The stable, unique id, such as <c>KT-08</c>.</param>

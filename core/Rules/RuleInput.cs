@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>The input of the rules: one write of one object. Immutable.</summary>
 /// <param name="Old">The object before the write, or null on create.</param>

@@ -1,13 +1,11 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.General;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Policies;
+using GitOpsKafka.Core.Rules.General;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>
 /// All rules, shared by the webhook, the reconciler and the CLI. Pure and thread-safe. No rule throws, whatever the

@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>
 /// Determines the severity of a violation for a specific resource. Profiles turn warnings into errors, and exceptions

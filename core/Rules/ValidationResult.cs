@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>The result of validating one write: all its violations, sorted by path and rule id. Immutable.</summary>
 public sealed record ValidationResult(ImmutableArray<Violation> Violations)

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Rules;
+namespace GitOpsKafka.Core.Rules;
 
 /// <summary>One violation of a rule by an object. Immutable.</summary>
 /// <param name="RuleId">The stable rule id, such as <c>KT-08</c>.</param>

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Platform.Servers;
+namespace GitOpsKafka.Core.Servers;
 
 /// <summary>How an object on a server differs from its manifest. Immutable.</summary>
 /// <param name="Effects">The writes that remove the differences.</param>

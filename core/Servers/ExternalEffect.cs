@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Platform.Servers;
+namespace GitOpsKafka.Core.Servers;
 
 /// <summary>
 /// An effect that leaves an external server unchanged where a server of GitOpsKafka would be written to. The name of

@@ -1,9 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Servers;
+namespace GitOpsKafka.Core.Servers;
 
 /// <summary>
 /// Turns the <see cref="Comparison"/> of a resource into a change, according to the mode of its external server

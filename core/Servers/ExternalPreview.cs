@@ -1,9 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Servers;
+namespace GitOpsKafka.Core.Servers;
 
 /// <summary>
 /// Adds to a preview what a reviewer must know about external servers. In the mode Observe, the commit that declares a

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Servers;
+namespace GitOpsKafka.Core.Servers;
 
 /// <summary>The service that runs an external cluster.</summary>
 public enum KafkaProvider

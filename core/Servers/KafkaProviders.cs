@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Servers;
+namespace GitOpsKafka.Core.Servers;
 
 /// <summary>The limits of the services that apply to several kinds. Pure.</summary>
 internal static class KafkaProviders

@@ -1,8 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Servers;
+namespace GitOpsKafka.Core.Servers;
 
 /// <summary>Explains that an external cluster keeps a value that is removed from a manifest. Pure.</summary>
 internal static class KeptSettings

@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Platform.Servers;
+namespace GitOpsKafka.Core.Servers;
 
 /// <summary>
 /// Decides when a change that an external cluster rejected is attempted again. The cluster's administrators can grant a

@@ -1,10 +1,7 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Servers;
+namespace GitOpsKafka.Core.Servers;
 
 /// <summary>
 /// What a server allows the resources that are applied in it. The parent supplies this value, so the planner and the

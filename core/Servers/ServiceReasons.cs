@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Servers;
+namespace GitOpsKafka.Core.Servers;
 
 /// <summary>
 /// The reasons that only external registries and Connect clusters, and their Schemas and connectors, report. They share

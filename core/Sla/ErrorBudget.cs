@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Sla;
+namespace GitOpsKafka.Core.Sla;
 
 /// <summary>The error budget of one objective. Immutable.</summary>
 /// <param name="Remaining">The unused fraction: at most 1, and negative if the budget is overspent.</param>

@@ -1,6 +1,4 @@
-using System.Globalization;
-
-namespace GitOpsKafka.Platform.Sla;
+namespace GitOpsKafka.Core.Sla;
 
 /// <summary>An error budget that burns too fast for a change to take its next step. Immutable.</summary>
 /// <param name="Limit">The burn rate below which the change resumes.</param>

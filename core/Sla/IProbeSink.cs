@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Sla;
+namespace GitOpsKafka.Core.Sla;
 
 /// <summary>Receives what the canary measures. Implementations are thread-safe and never block.</summary>
 public interface IProbeSink

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Sla;
+namespace GitOpsKafka.Core.Sla;
 
 /// <summary>
 /// Counts latencies in fixed buckets, so that histograms can be added. Within a bucket, values count as evenly spread.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Sla;
+namespace GitOpsKafka.Core.Sla;
 
 /// <summary>The service level objectives of a cluster. Immutable.</summary>
 /// <param name="Availability">The fraction of probes that must succeed, below 1; null if it has no objective.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Sla;
+namespace GitOpsKafka.Core.Sla;
 
 /// <summary>How a canary probe ended. Every outcome except <see cref="Succeeded"/> uses up error budget.</summary>
 public enum ProbeOutcome

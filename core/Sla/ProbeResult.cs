@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Sla;
+namespace GitOpsKafka.Core.Sla;
 
 /// <summary>The result of one canary probe. A probe that was not sent has no result. Immutable.</summary>
 /// <param name="SentAt">The time at which the canary started the probe.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Sla;
+namespace GitOpsKafka.Core.Sla;
 
 /// <summary>The sum of the probe results of some period. Immutable.</summary>
 /// <param name="Failed">The number of probes that failed.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Sla;
+namespace GitOpsKafka.Core.Sla;
 
 /// <summary>
 /// The probes that were sent from <paramref name="Start"/> until just before <see cref="End"/>. Immutable.

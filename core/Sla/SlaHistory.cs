@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Sla;
+namespace GitOpsKafka.Core.Sla;
 
 /// <summary>
 /// The probe results of a cluster over time. Buckets become longer as they age, which bounds the size. A period without

@@ -1,7 +1,4 @@
-using System.Globalization;
-using System.Text;
-
-namespace GitOpsKafka.Platform.Sla;
+namespace GitOpsKafka.Core.Sla;
 
 /// <summary>
 /// Converts a history to and from text. Each line is a bucket: its start in Unix seconds, its length in seconds, the

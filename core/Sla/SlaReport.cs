@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Sla;
+namespace GitOpsKafka.Core.Sla;
 
 /// <summary>Compares a history with the objectives at one point in time. Immutable.</summary>
 /// <param name="Totals">The probes of the objectives' window.</param>

@@ -1,7 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Sla;
+namespace GitOpsKafka.Core.Sla;
 
 /// <summary>Formats service level figures for the status, messages and user interfaces. Pure.</summary>
 public static class SlaText

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>An automatic action with its result, as the CLI, the console and notifications show it. Immutable.</summary>
 /// <param name="State">The name of an <see cref="ActionState"/> or of an <see cref="ActionOutcome"/>.</param>

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>How a requested <see cref="AutomaticAction"/> has ended. Immutable.</summary>
 public sealed record AutomaticActionResult

@@ -1,8 +1,6 @@
 using System.ComponentModel;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>What the worker does for a resource without a commit. Immutable.</summary>
 public sealed record AutomationStatus

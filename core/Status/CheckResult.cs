@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>
 /// The result of a health check. It becomes a status condition that is independent of <c>Ready</c>. Immutable.

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>
 /// Converts a <see cref="Health"/> to the conditions that Flux, Argo CD and <c>kubectl wait</c> read. Ready is always

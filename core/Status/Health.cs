@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>The health of a resource in kstatus terms. A closed hierarchy. Immutable.</summary>
 /// <param name="Reason">A CamelCase reason.</param>

@@ -1,8 +1,6 @@
 using System.ComponentModel;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>
 /// The resources of one kind and namespace that Git declares and that are missing for the same reason. Immutable.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>The reason why a pod does not run, and what the user can do about it. Immutable.</summary>
 /// <param name="Reason">The reason for a condition that reports only this problem.</param>

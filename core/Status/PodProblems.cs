@@ -1,11 +1,7 @@
-using System.Text.Json;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>Finds the reason why a pod of any kind does not run, in the status of the pod and its PVCs. Pure.</summary>
 public static partial class PodProblems

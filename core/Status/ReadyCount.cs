@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>
 /// The number of resources of a kind whose Ready condition has a given status, for metrics. Immutable.

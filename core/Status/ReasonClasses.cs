@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>What must happen before a reason disappears.</summary>
 public enum ReasonClass

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>Describes a status update that the API server rejected, for a Kubernetes event. Pure.</summary>
 public static class StatusRejection

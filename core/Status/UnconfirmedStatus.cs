@@ -1,10 +1,4 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>
 /// Changes the Ready condition of a resource to Unknown while its cluster is unreachable, and back afterward. The

@@ -1,9 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>Whether a machine can reach the volumes of an unschedulable pod. Immutable.</summary>
 public sealed record UnschedulablePod

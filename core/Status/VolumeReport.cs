@@ -1,7 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>
 /// What a start script found wrong with a volume before its container last crashed. The script writes it as JSON to the

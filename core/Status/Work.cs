@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Status;
+namespace GitOpsKafka.Core.Status;
 
 /// <summary>Describes what a worker is doing for a resource, or why it stopped. Immutable.</summary>
 /// <param name="Step">A one-line, human-readable description of the current step.</param>

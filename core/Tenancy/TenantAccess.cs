@@ -1,11 +1,7 @@
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Tenancy;
+namespace GitOpsKafka.Core.Tenancy;
 
 /// <summary>
 /// Decides what a resource may do in a cluster of another namespace. The rules, the planner and the worker all use

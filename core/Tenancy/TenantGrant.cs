@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Tenancy;
+namespace GitOpsKafka.Core.Tenancy;
 
 /// <summary>The entry of <c>spec.tenants</c> that applies to a resource, with its cluster. Immutable.</summary>
 internal sealed record TenantGrant(Resource Cluster, Tenant Tenant)

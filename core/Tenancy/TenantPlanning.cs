@@ -1,14 +1,9 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Incremental;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Planning.Incremental;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Tenancy;
+namespace GitOpsKafka.Core.Tenancy;
 
 /// <summary>Applies the grants of clusters to a full plan. Pure.</summary>
 internal static class TenantPlanning

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Tenancy;
+namespace GitOpsKafka.Core.Tenancy;
 
 /// <summary>
 /// Rates a change of <c>spec.tenants</c>. A resource that loses its grant is blocked, and its certificate is no longer

@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Tenancy;
+namespace GitOpsKafka.Core.Tenancy;
 
 /// <summary>
 /// TN-01 to TN-04: validates <c>spec.tenants</c>, and the resources that reference a cluster in another namespace. If

@@ -1,9 +1,8 @@
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.EventClusters;
 
 namespace GitOpsKafka.Reconciler.EventClusters;
 

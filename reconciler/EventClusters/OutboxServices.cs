@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Delivering;
 
 namespace GitOpsKafka.Reconciler.EventClusters;
 

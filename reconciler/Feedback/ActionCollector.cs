@@ -1,7 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-
 namespace GitOpsKafka.Reconciler.Feedback;
 
 /// <summary>

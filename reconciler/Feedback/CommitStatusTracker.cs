@@ -1,7 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rules;
-
 namespace GitOpsKafka.Reconciler.Feedback;
 
 /// <summary>

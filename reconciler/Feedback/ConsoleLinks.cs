@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Sources;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 

@@ -1,5 +1,4 @@
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Network;
 using GitOpsKafka.Reconciler.Loop;
 
 namespace GitOpsKafka.Reconciler.Feedback;

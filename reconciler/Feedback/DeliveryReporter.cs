@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 

@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Reconciler.Feedback;
 
 /// <summary>

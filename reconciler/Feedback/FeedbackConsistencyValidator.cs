@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Kinds.Sources;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Core.Kinds.Sources;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 

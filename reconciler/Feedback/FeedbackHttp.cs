@@ -1,8 +1,5 @@
-using System.Globalization;
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Network;
-using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Clients.Network;
+using GitOpsKafka.Reconciler.Git.Fetching;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 

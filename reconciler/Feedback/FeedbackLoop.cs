@@ -1,12 +1,8 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Reconciler.Sources;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 

@@ -1,5 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Git.Fetching;
 using GitOpsKafka.Reconciler.Sources;
 
 namespace GitOpsKafka.Reconciler.Feedback;

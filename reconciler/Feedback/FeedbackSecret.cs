@@ -1,4 +1,4 @@
-using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Git.Fetching;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 

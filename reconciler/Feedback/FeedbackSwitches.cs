@@ -1,5 +1,3 @@
-using GitOpsKafka.Adapters.Hosting;
-
 namespace GitOpsKafka.Reconciler.Feedback;
 
 /// <summary>The flags for commit statuses and notifications, of the reconciler and of <c>gitopskafka run</c>.</summary>

@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Text;
-
 namespace GitOpsKafka.Reconciler.Feedback;
 
 /// <summary>Prepares users' text for other systems. Pure.</summary>

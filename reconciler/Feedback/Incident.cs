@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Reconciler.Feedback;
 
 /// <summary>The problems of one subject, from the first one until the subject has recovered. Not thread-safe.</summary>

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Reconciler.Feedback;
 
 internal static partial class Log

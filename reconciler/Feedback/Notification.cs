@@ -1,7 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
 namespace GitOpsKafka.Reconciler.Feedback;
 
 /// <summary>A summary of the problems of one commit that have begun or ended. Immutable.</summary>

@@ -1,6 +1,3 @@
-using System.Text;
-using System.Text.Json.Nodes;
-
 namespace GitOpsKafka.Reconciler.Feedback;
 
 /// <summary>Creates the bodies of notifications. The names in the JSON form are a stable interface. Pure.</summary>

@@ -1,11 +1,7 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Loop;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 

@@ -1,7 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Reconciler.Feedback;
 
 /// <summary>One reason why the live state does not match the repository. Immutable.</summary>

@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Reconciler.Sources;
 

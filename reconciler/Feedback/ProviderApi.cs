@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Core.Kinds.Sources;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 

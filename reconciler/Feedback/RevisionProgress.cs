@@ -1,9 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Status;
-
 namespace GitOpsKafka.Reconciler.Feedback;
 
 /// <summary>How far the active revision of a source has been applied. Immutable.</summary>

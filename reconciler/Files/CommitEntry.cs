@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Git;
 using LibGit2Sharp;
+using Commit = LibGit2Sharp.Commit;
 
 namespace GitOpsKafka.Reconciler.Files;
 

@@ -1,4 +1,3 @@
-using System.Text;
 using GitOpsKafka.Reconciler.Git;
 using LibGit2Sharp;
 

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Reconciler.Files;

@@ -1,8 +1,4 @@
-using System.Text;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Rendering;
 
 namespace GitOpsKafka.Reconciler.Files;

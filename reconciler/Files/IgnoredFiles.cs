@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Rendering;
 

@@ -1,7 +1,4 @@
-using System.Text;
-using System.Text.Json;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Reconciler.Files;
 

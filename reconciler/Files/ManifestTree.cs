@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Rendering;
 

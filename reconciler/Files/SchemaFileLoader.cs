@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Manifests;
-
 namespace GitOpsKafka.Reconciler.Files;
 
 /// <summary>Loads the files that Schemas name in <c>spec.schemaFile</c>, for one revision. Not thread-safe.</summary>

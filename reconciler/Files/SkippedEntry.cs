@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Reconciler.Files;
 
 /// <summary>A file or a whole folder that is not read as plain manifests. See <see cref="IgnoredFiles"/>.</summary>

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Reconciler.Rendering;
 
 namespace GitOpsKafka.Reconciler.Files;

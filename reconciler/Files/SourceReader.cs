@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Rendering;
 

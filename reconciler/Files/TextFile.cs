@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace GitOpsKafka.Reconciler.Files;
 
 /// <summary>Decodes text files so that the result does not depend on the editor or the checkout. Pure.</summary>

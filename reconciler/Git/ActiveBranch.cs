@@ -1,5 +1,7 @@
+using GitOpsKafka.Reconciler.Git.Fetching;
+using GitOpsKafka.Reconciler.Git.History;
 using LibGit2Sharp;
-using GitRefs = GitOpsKafka.Platform.Planning.GitRefs;
+using GitRefs = GitOpsKafka.Core.Planning.Commits.GitRefs;
 
 namespace GitOpsKafka.Reconciler.Git;
 

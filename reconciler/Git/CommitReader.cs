@@ -1,16 +1,13 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Tracing;
 using GitOpsKafka.Reconciler.Files;
+using GitOpsKafka.Reconciler.Git.Fetching;
+using GitOpsKafka.Reconciler.Git.History;
 using GitOpsKafka.Reconciler.Git.Signing;
 using GitOpsKafka.Reconciler.Rendering;
 using LibGit2Sharp;
 using Commit = LibGit2Sharp.Commit;
-using FollowedCommit = GitOpsKafka.Platform.Planning.Commit;
+using FollowedCommit = GitOpsKafka.Core.Planning.Commits.Commit;
 
 namespace GitOpsKafka.Reconciler.Git;
 

@@ -1,9 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Options;
-
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>

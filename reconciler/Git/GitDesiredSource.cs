@@ -1,14 +1,12 @@
 using System.Diagnostics.CodeAnalysis;
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Clients.Tracing;
+using GitOpsKafka.Reconciler.Git.Fetching;
+using GitOpsKafka.Reconciler.Git.History;
 using GitOpsKafka.Reconciler.Git.Protocol;
 using GitOpsKafka.Reconciler.Git.Signing;
 using GitOpsKafka.Reconciler.Git.Ssh;
 using LibGit2Sharp;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Reconciler.Git;
 

@@ -1,7 +1,7 @@
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>
-/// The reasons that a Git source sets in a <see cref="Platform.Ports.DesiredSourceException"/>. They appear in status
+/// The reasons that a Git source sets in a <see cref="DesiredSourceException"/>. They appear in status
 /// conditions.
 /// </summary>
 internal static class GitReason

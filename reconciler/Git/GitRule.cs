@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Manifests;
-
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>

@@ -1,10 +1,8 @@
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Kinds.Sources.Rules;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Core.Kinds.Sources;
+using GitOpsKafka.Core.Kinds.Sources.Rules;
 using GitOpsKafka.Reconciler.Rendering;
 using LibGit2Sharp;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Reconciler.Git;
 

@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Reconciler.Rendering;
 
 namespace GitOpsKafka.Reconciler.Git;

@@ -1,5 +1,3 @@
-using Microsoft.Extensions.Options;
-
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>Validates each option against its data annotations. The implementation is source-generated.</summary>

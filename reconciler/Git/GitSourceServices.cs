@@ -1,6 +1,5 @@
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Reconciler.Git.History;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Reconciler.Git;
 

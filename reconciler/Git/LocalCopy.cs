@@ -1,5 +1,4 @@
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Git;
 using LibGit2Sharp;
 
 namespace GitOpsKafka.Reconciler.Git;

@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>

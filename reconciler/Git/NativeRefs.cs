@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Reconciler.Git.Fetching;
 using LibGit2Sharp;
 
 namespace GitOpsKafka.Reconciler.Git;

@@ -1,4 +1,5 @@
 using GitOpsKafka.Reconciler.Files;
+using GitOpsKafka.Reconciler.Git.History;
 using GitOpsKafka.Reconciler.Rendering;
 
 namespace GitOpsKafka.Reconciler.Git;

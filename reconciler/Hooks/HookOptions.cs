@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Reconciler.Hooks;
 

@@ -1,9 +1,7 @@
 using System.Buffers;
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Tracing;
 using GitOpsKafka.Reconciler.Loop;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Reconciler.Hooks;
 

@@ -1,6 +1,5 @@
 using GitOpsKafka.Reconciler.Loop;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Reconciler.Hooks;
 

@@ -1,5 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.Git;
+using GitOpsKafka.Clients.Git;
 
 namespace GitOpsKafka.Reconciler.Hooks;
 

@@ -1,11 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Leases;
+using GitOpsKafka.Clients.Tracing;
 using GitOpsKafka.Reconciler.Loop;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Reconciler.Hooks;
 

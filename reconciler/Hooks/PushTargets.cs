@@ -1,5 +1,4 @@
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Clients.Git;
 
 namespace GitOpsKafka.Reconciler.Hooks;
 

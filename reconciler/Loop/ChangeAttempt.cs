@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
-
 namespace GitOpsKafka.Reconciler.Loop;
 
 /// <summary>A planned change in the form in which it is published. Immutable.</summary>

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Reconciler.Loop;
 
 /// <summary>

@@ -1,8 +1,5 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Observers;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Clients.Observers;
 
 namespace GitOpsKafka.Reconciler.Loop;
 

@@ -1,6 +1,3 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Reconciler.Loop;
 
 /// <summary>

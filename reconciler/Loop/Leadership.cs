@@ -1,6 +1,4 @@
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Platform.Events;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Clients.Leases;
 
 namespace GitOpsKafka.Reconciler.Loop;
 

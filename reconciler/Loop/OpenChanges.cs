@@ -1,9 +1,5 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Operations;
 
 namespace GitOpsKafka.Reconciler.Loop;
 

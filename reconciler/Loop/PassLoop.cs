@@ -1,10 +1,6 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Clients.Tracing;
 using GitOpsKafka.Reconciler.Sources;
 
 namespace GitOpsKafka.Reconciler.Loop;

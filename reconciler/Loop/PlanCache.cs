@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Incremental;
+using GitOpsKafka.Core.Planning.Incremental;
 
 namespace GitOpsKafka.Reconciler.Loop;
 

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
 namespace GitOpsKafka.Reconciler.Loop;
 
 /// <summary>A revision and its plan. Immutable.</summary>

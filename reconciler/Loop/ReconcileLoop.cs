@@ -1,6 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 
 namespace GitOpsKafka.Reconciler.Loop;
 

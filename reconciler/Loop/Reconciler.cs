@@ -1,16 +1,8 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Tracing;
+using GitOpsKafka.Core.Approvals;
 using GitOpsKafka.Reconciler.EventClusters;
-using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Reconciler.Loop;
 

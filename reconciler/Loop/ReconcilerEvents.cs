@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Identity;
 
 namespace GitOpsKafka.Reconciler.Loop;
 

@@ -1,6 +1,4 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Hooks;
 using GitOpsKafka.Reconciler.Sources;

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
 
 namespace GitOpsKafka.Reconciler.Loop;
 

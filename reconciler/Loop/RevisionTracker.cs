@@ -1,12 +1,7 @@
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Clients.Tracing;
+using GitOpsKafka.Reconciler.Git.History;
 using GitOpsKafka.Reconciler.Sources;
 
 namespace GitOpsKafka.Reconciler.Loop;

@@ -1,11 +1,4 @@
-using System.Collections.Concurrent;
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Observers;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Clients.Observers;
 
 namespace GitOpsKafka.Reconciler.Loop;
 

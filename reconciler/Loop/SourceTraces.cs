@@ -1,6 +1,5 @@
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Clients.Tracing;
 
 namespace GitOpsKafka.Reconciler.Loop;
 

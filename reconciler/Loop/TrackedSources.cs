@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 
 namespace GitOpsKafka.Reconciler.Loop;
 

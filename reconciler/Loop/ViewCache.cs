@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Observers;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Observers;
 
 namespace GitOpsKafka.Reconciler.Loop;
 

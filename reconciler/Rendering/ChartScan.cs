@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Git;
 

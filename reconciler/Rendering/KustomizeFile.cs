@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Git;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Reconciler.Files;
 
 namespace GitOpsKafka.Reconciler.Rendering;

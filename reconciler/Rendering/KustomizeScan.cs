@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text;
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Git;
 

@@ -1,9 +1,5 @@
 using System.Buffers;
-using System.Text;
 using System.Text.Encodings.Web;
-using System.Text.Json;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Reconciler.Rendering;
 

@@ -1,6 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Git;
 

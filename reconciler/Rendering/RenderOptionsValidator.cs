@@ -1,7 +1,5 @@
-using System.Text;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Git;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Manifests;
-
 namespace GitOpsKafka.Reconciler.Rendering;
 
 /// <summary>The output of a render, or the reasons why there is none. Immutable.</summary>

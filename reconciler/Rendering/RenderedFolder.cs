@@ -1,6 +1,3 @@
-using System.Text;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Reconciler.Files;
 
 namespace GitOpsKafka.Reconciler.Rendering;

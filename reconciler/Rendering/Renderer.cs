@@ -1,7 +1,6 @@
 using System.ComponentModel;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Clients.Tracing;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Git;
 

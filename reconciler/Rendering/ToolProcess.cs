@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text;
 using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Reconciler.Rendering;

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Loop;
 
 namespace GitOpsKafka.Reconciler.Sources;

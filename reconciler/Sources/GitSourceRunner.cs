@@ -1,15 +1,10 @@
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Git.History;
 using GitOpsKafka.Reconciler.Loop;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Reconciler.Sources;
 

@@ -1,8 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-
 namespace GitOpsKafka.Reconciler.Sources;
 
 /// <summary>Finds the resources with failing pods or paused restarts, whose reason is that of progress. Pure.</summary>

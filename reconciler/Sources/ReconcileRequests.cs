@@ -1,7 +1,5 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Reconciler.Loop;
 
 namespace GitOpsKafka.Reconciler.Sources;

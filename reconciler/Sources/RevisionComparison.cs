@@ -1,9 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Policies;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Loop;
 

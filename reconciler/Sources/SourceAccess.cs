@@ -1,11 +1,9 @@
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Git.Fetching;
 using GitOpsKafka.Reconciler.Git.Signing;
 using GitOpsKafka.Reconciler.Git.Ssh;
 

@@ -1,7 +1,4 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Reconciler.Loop;
 
 namespace GitOpsKafka.Reconciler.Sources;

@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Reconciler.Sources;

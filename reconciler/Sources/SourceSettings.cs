@@ -1,9 +1,6 @@
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Reconciler.Rendering;

@@ -1,10 +1,5 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Reconciler.Loop;
 
 namespace GitOpsKafka.Reconciler.Sources;

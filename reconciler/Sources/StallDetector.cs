@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Status;
-
 namespace GitOpsKafka.Reconciler.Sources;
 
 /// <summary>

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Worker.Deletions;
 using Mono.Cecil;
 
 namespace GitOpsKafka.Tests.Architecture;
@@ -43,7 +42,7 @@ internal static partial class DeletionGateRule
     /// <summary>The classes behind the ports, which only the decorators may hold.</summary>
     private static readonly HashSet<string> Undecorated =
     [
-        .. from type in typeof(Adapters.Hosting.Decorators).Assembly.GetTypes()
+        .. from type in typeof(Clients.Hosting.Decorators).Assembly.GetTypes()
         where Ports.Any(port => port.IsAssignableFrom(type))
         select type.FullName!.Replace('+', '/'),
     ];
@@ -96,8 +95,8 @@ internal static partial class DeletionGateRule
                 || name.StartsWith("System.IO.", StringComparison.Ordinal);
         if (name.StartsWith("GitOpsKafka.Platform.", StringComparison.Ordinal))
             return type.Namespace == typeof(IKafkaAdmin).Namespace;
-        return !name.StartsWith("GitOpsKafka.Controllers.", StringComparison.Ordinal)
-            && !name.StartsWith("GitOpsKafka.Contracts.", StringComparison.Ordinal);
+        return !name.StartsWith("GitOpsKafka.Worker.", StringComparison.Ordinal)
+            && !name.StartsWith("GitOpsKafka.Core.Contracts.", StringComparison.Ordinal);
     }
 
     private static string NameOf(MethodReference call) => $"{call.DeclaringType.Name}.{call.Name}";

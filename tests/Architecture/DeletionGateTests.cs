@@ -1,7 +1,6 @@
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Tests.Architecture.ToyKind;
 using GitOpsKafka.Tests.Architecture.ToyKind.Shortcuts;
+using GitOpsKafka.Worker.Deletions;
 
 namespace GitOpsKafka.Tests.Architecture;
 

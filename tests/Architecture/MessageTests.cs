@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using Mono.Cecil;
 
 namespace GitOpsKafka.Tests.Architecture;

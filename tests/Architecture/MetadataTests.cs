@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Ports;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 

@@ -1,7 +1,7 @@
 namespace GitOpsKafka.Tests.Architecture;
 
 /// <summary>
-/// The code of one kind, or of closely related kinds. It consists of a folder in <c>platform/Kinds</c>, the folders of
+/// The code of one kind, or of closely related kinds. It consists of a folder in <c>core/Kinds</c>, the folders of
 /// the same name in the other projects, and its <see cref="Parts"/>.
 /// </summary>
 /// <param name="Uses">The modules that it may use.</param>
@@ -15,7 +15,7 @@ internal sealed record Module(string Name, params string[] Uses)
         {
             Parts =
             [
-                "adapters/Git/",
+                "clients/Git/",
                 "reconciler/Feedback/",
                 "reconciler/Git/",
                 "reconciler/Rendering/",
@@ -29,37 +29,32 @@ internal sealed record Module(string Name, params string[] Uses)
         {
             Parts =
             [
-                "adapters/Kafka/KafkaEndpointResolver.cs",
-                "controllers/Migrations/Clusters/",
-                "queries/KafkaState/",
-                "queries/Sla/",
+                "clients/Kafka/KafkaEndpointResolver.cs",
+                "worker/Migrations/Clusters/",
+                "console/Queries/KafkaState/",
+                "console/Queries/Sla/",
                 "cli/Rebalance/",
                 "cli/ServerAddressOption.cs",
                 "webhook/Admission/ClusterDataDeletions.cs",
             ],
         },
-        new("ExternalClusters", "Clusters") { Parts = ["adapters/Kafka/External/", "queries/Clusters/"] },
-        new("ExternalServices", "Clusters", "ExternalClusters") { Parts = ["adapters/Http/ExternalServiceClients.cs"] },
-        new("Users", "Sources", "Clusters", "ExternalClusters") { Parts = ["controllers/Migrations/Users/"] },
+        new("ExternalClusters", "Clusters") { Parts = ["clients/Kafka/External/", "console/Queries/Clusters/"] },
+        new("ExternalServices", "Clusters", "ExternalClusters") { Parts = ["clients/Http/ExternalServiceClients.cs"] },
+        new("Users", "Sources", "Clusters", "ExternalClusters") { Parts = ["worker/Migrations/Users/"] },
         new("Topics", "Clusters", "ExternalClusters", "Users")
         {
-            Parts = ["queries/Groups/", "queries/Usage/", "cli/Create/", "cli/Report/"],
+            Parts = ["console/Queries/Groups/", "console/Queries/Usage/", "cli/Create/", "cli/Report/"],
         },
-        new("Groups", "Clusters", "ExternalClusters", "Topics") { Parts = ["controllers/Migrations/Groups/"] },
+        new("Groups", "Clusters", "ExternalClusters", "Topics") { Parts = ["worker/Migrations/Groups/"] },
         new("Karapace", "Clusters", "Users", "Topics"),
         new("Schemas", "Clusters", "ExternalClusters", "ExternalServices", "Topics", "Karapace")
         {
-            Parts =
-            [
-                "platform/Ports/ISchemaRegistry.cs",
-                "adapters/Registries/",
-                "controllers/Deletions/GatedRegistry.cs",
-            ],
+            Parts = ["core/Ports/ISchemaRegistry.cs", "clients/Registries/", "worker/Deletions/GatedRegistry.cs"],
         },
         new("Connect", "Clusters", "Users", "Topics", "Karapace"),
         new("Connectors", "Clusters", "ExternalClusters", "ExternalServices", "Topics", "Connect")
         {
-            Parts = ["adapters/Connect/", "controllers/Migrations/Connectors/"],
+            Parts = ["clients/Connect/", "worker/Migrations/Connectors/"],
         },
         new("Mirrors", "Clusters", "ExternalClusters", "Users", "Topics", "Connect", "Connectors"),
         new("Backups", "Sources", "Clusters", "ExternalClusters", "Topics", "Karapace"),

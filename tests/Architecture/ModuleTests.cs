@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Kinds;
 
 namespace GitOpsKafka.Tests.Architecture;
 
@@ -38,23 +37,23 @@ public sealed partial class ModuleTests
     private static readonly (string Path, string[] Modules)[] Exceptions =
     [
         // The registration of the kinds, their controllers and their observers.
-        ("platform/Kinds/BuiltInKinds.cs", [AnyModule]),
-        ("controllers/ControllerModules.cs", [AnyModule]),
-        ("observers/ObserverServices.cs", [AnyModule]),
+        ("core/Kinds/BuiltInKinds.cs", [AnyModule]),
+        ("worker/ControllerModules.cs", [AnyModule]),
+        ("clients/Observers/ObserverServices.cs", [AnyModule]),
         // The resources that GitOpsKafka creates for its own event topic.
-        ("platform/EventClusters/", ["Clusters", "ExternalClusters", "Topics", "Users"]),
+        ("core/EventClusters/", ["Clusters", "ExternalClusters", "Topics", "Users"]),
         // The importer, which writes manifests of each kind.
         ("import/", [AnyModule]),
         // The risk that the retention of a mirror adds to a plan.
         ("cli/Plans/", ["Mirrors"]),
         // The page of a topic shows its backups.
-        ("queries/Topics/", ["Backups"]),
+        ("console/Queries/Topics/", ["Backups"]),
         // The overview of the console shows clusters with their topics, and sources.
-        ("queries/Overview/", ["Clusters", "ExternalClusters", "Sources", "Topics"]),
+        ("console/Queries/Overview/", ["Clusters", "ExternalClusters", "Sources", "Topics"]),
         // The console has a page for each kind.
         ("ui/", [AnyModule]),
         // The demo and its simulated servers.
-        ("standalone/Demo/", [AnyModule]),
+        ("cli/Demo/", [AnyModule]),
         ("simulation/", [AnyModule]),
     ];
 
@@ -148,11 +147,11 @@ public sealed partial class ModuleTests
         );
 
     [Theory]
-    [InlineData("using GitOpsKafka.Platform.Kinds.Topics.Rules;", "Topics")]
-    [InlineData("using GitOpsKafka.Controllers.Users;", "Users")]
+    [InlineData("using GitOpsKafka.Core.Kinds.Topics.Rules;", "Topics")]
+    [InlineData("using GitOpsKafka.Worker.Users;", "Users")]
     [InlineData("var name = Kinds.Clusters.KafkaCluster.KindName;", "Clusters")]
     [InlineData("if (key.Kind == \"RestProxy\")", "Karapace")]
-    [InlineData("using GitOpsKafka.Controllers.Runner;", null)]
+    [InlineData("using GitOpsKafka.Worker.Runner;", null)]
     [InlineData("/// For example, \"KafkaTopic\".", null)]
     public void Use_of_a_module_is_recognized(string line, string? module) =>
         Assert.Equal(module, ModulesUsedIn([line]).SingleOrDefault());

@@ -1,10 +1,7 @@
 using System.Reflection;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
 using GitOpsKafka.Worker;
+using GitOpsKafka.Worker.Writes;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Tests.Architecture;

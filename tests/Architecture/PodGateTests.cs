@@ -1,6 +1,6 @@
-using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Tests.Architecture.ToyKind.Shortcuts;
 using GitOpsKafka.Worker;
+using GitOpsKafka.Worker.Clusters.Nodes;
 using Mono.Cecil;
 
 namespace GitOpsKafka.Tests.Architecture;

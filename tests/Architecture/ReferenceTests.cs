@@ -2,8 +2,6 @@ using System.Reflection;
 using ArchUnitNET.Domain;
 using ArchUnitNET.Loader;
 using ArchUnitNET.xUnit;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.TestCluster;
 using static ArchUnitNET.Fluent.ArchRuleDefinition;
 using Assembly = System.Reflection.Assembly;
 
@@ -15,52 +13,57 @@ namespace GitOpsKafka.Tests.Architecture;
 /// </summary>
 public sealed class ReferenceTests
 {
-    private static readonly Assembly Contracts = Assembly.Load("GitOpsKafka.Contracts");
+    private static readonly Assembly Contracts = Assembly.Load("GitOpsKafka.Core.Contracts");
     private static readonly Assembly Platform = Assembly.Load("GitOpsKafka.Platform");
     private static readonly Assembly Adapters = Assembly.Load("GitOpsKafka.Adapters");
     private static readonly Assembly Reconciler = Assembly.Load("GitOpsKafka.Reconciler");
     private static readonly Assembly Worker = Assembly.Load("GitOpsKafka.Worker");
     private static readonly Assembly Webhook = Assembly.Load("GitOpsKafka.Webhook");
-    private static readonly Assembly Simulation = Assembly.Load("GitOpsKafka.Simulation");
+    private static readonly Assembly Simulation = Assembly.Load("GitOpsKafka.Cli.Simulation");
 
     private static readonly ArchUnitNET.Domain.Architecture LoadedArchitecture = new ArchLoader()
         .LoadAssemblies(Contracts, Platform, Adapters, Reconciler, Worker, Webhook, Simulation)
         .Build();
 
-    private static readonly string[] Core = ["GitOpsKafka.Contracts", "GitOpsKafka.Platform"];
-    private static readonly string[] Clients = [.. Core, "GitOpsKafka.Network", "GitOpsKafka.Kafka"];
+    private static readonly string[] Core = ["GitOpsKafka.Core.Contracts", "GitOpsKafka.Platform"];
+    private static readonly string[] Clients =
+    [
+        .. Core,
+        "GitOpsKafka.Clients.Network",
+        "GitOpsKafka.Clients.Kafka.Calls",
+    ];
 
     public static TheoryData<string, string[]> AllowedReferences =>
         new()
         {
-            { "GitOpsKafka.Contracts", [] },
-            { "GitOpsKafka.Platform", ["GitOpsKafka.Contracts"] },
-            { "GitOpsKafka.Network", [] },
-            { "GitOpsKafka.Kafka", ["GitOpsKafka.Contracts", "GitOpsKafka.Network"] },
+            { "GitOpsKafka.Core.Contracts", [] },
+            { "GitOpsKafka.Platform", ["GitOpsKafka.Core.Contracts"] },
+            { "GitOpsKafka.Clients.Network", [] },
+            { "GitOpsKafka.Clients.Kafka.Calls", ["GitOpsKafka.Core.Contracts", "GitOpsKafka.Clients.Network"] },
             { "GitOpsKafka.Adapters", Clients },
-            { "GitOpsKafka.Observers", Core },
-            { "GitOpsKafka.Controllers", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Observers"] },
-            { "GitOpsKafka.Reconciler", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Observers"] },
-            { "GitOpsKafka.Worker", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Controllers"] },
+            { "GitOpsKafka.Clients.Observers", Core },
+            { "GitOpsKafka.Worker", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Clients.Observers"] },
+            { "GitOpsKafka.Reconciler", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Clients.Observers"] },
+            { "GitOpsKafka.Worker", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Worker"] },
             { "GitOpsKafka.Webhook", [.. Clients, "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Queries", [.. Clients, "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Ui", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Queries"] },
             { "GitOpsKafka.Backup", [.. Clients, "GitOpsKafka.Adapters"] },
-            { "GitOpsKafka.Import", [.. Clients, "GitOpsKafka.Adapters"] },
-            { "GitOpsKafka.Install", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Queries"] },
-            { "GitOpsKafka.Simulation", Core },
+            { "GitOpsKafka.Cli.Import", [.. Clients, "GitOpsKafka.Adapters"] },
+            { "GitOpsKafka.Cli.Install", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Queries"] },
+            { "GitOpsKafka.Cli.Simulation", Core },
             {
-                "GitOpsKafka.Standalone",
+                "GitOpsKafka.Cli.Run",
                 [
                     .. Clients,
                     "GitOpsKafka.Adapters",
-                    "GitOpsKafka.Controllers",
+                    "GitOpsKafka.Worker",
                     "GitOpsKafka.Reconciler",
                     "GitOpsKafka.Worker",
                     "GitOpsKafka.Webhook",
                     "GitOpsKafka.Queries",
                     "GitOpsKafka.Ui",
-                    "GitOpsKafka.Simulation",
+                    "GitOpsKafka.Cli.Simulation",
                 ]
             },
         };
@@ -124,7 +127,7 @@ public sealed class ReferenceTests
         );
 
     [Theory]
-    [InlineData("GitOpsKafka.Contracts")]
+    [InlineData("GitOpsKafka.Core.Contracts")]
     [InlineData("GitOpsKafka.Platform")]
     public void Core_uses_no_files_sockets_timers_or_processes(string project)
     {
@@ -152,7 +155,8 @@ public sealed class ReferenceTests
     [Fact]
     public void Webhook_does_not_reference_the_Kafka_client() =>
         Assert.DoesNotContain(Webhook.GetReferencedAssemblies(), name =>
-            name.Name!.StartsWith("Confluent", StringComparison.Ordinal) || name.Name == "GitOpsKafka.Kafka"
+            name.Name!.StartsWith("Confluent", StringComparison.Ordinal)
+            || name.Name == "GitOpsKafka.Clients.Kafka.Calls"
         );
 
     [Fact]
@@ -192,13 +196,13 @@ public sealed class ReferenceTests
     public void Generic_platform_code_does_not_depend_on_a_module()
     {
         // These types are specific to a module, but are not in its folder. Do not add to this list.
-        string[] exceptions = ["GitOpsKafka.Platform.Ports.ISchemaRegistry"];
+        string[] exceptions = ["GitOpsKafka.Core.Ports.ISchemaRegistry"];
 
         var dependents = LoadedArchitecture
             .Types.Where(type => type.FullName.StartsWith("GitOpsKafka.Platform.", StringComparison.Ordinal))
-            .Where(type => !IsInModule(type) && type.FullName != "GitOpsKafka.Platform.Kinds.BuiltInKinds")
+            .Where(type => !IsInModule(type) && type.FullName != "GitOpsKafka.Core.Kinds.BuiltInKinds")
             // The event cluster is not generic code. It consists of resources of three kinds.
-            .Where(type => !type.FullName.StartsWith("GitOpsKafka.Platform.EventClusters.", StringComparison.Ordinal))
+            .Where(type => !type.FullName.StartsWith("GitOpsKafka.Core.EventClusters.", StringComparison.Ordinal))
             .Where(type => type.Dependencies.Any(dependency => IsInModule(dependency.Target)))
             .Select(type => type.FullName)
             .ToList();
@@ -210,5 +214,5 @@ public sealed class ReferenceTests
     }
 
     private static bool IsInModule(IType type) =>
-        type.Namespace?.FullName.StartsWith("GitOpsKafka.Platform.Kinds.", StringComparison.Ordinal) == true;
+        type.Namespace?.FullName.StartsWith("GitOpsKafka.Core.Kinds.", StringComparison.Ordinal) == true;
 }

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.TestCluster;
 using Microsoft.Extensions.Hosting;
 
 namespace GitOpsKafka.Tests.Architecture;

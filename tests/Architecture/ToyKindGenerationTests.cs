@@ -1,5 +1,5 @@
 using GitOpsKafka.Cli.Commands;
-using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Core.CrdSchemas;
 using GitOpsKafka.Tests.Architecture.ToyKind;
 using GitOpsKafka.Webhook.Admission;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,17 +1,11 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Cli.Demo;
+using GitOpsKafka.Cli.Demo.Commands;
 using GitOpsKafka.Cli.Operations;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Queries.Operations;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Standalone.Demo;
 using GitOpsKafka.Tests.Architecture.ToyKind;
 using Xunit.Abstractions;
 

@@ -1,10 +1,7 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Worker.Runner;
+using GitOpsKafka.Worker.Writes;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,5 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
 
 namespace GitOpsKafka.Benchmarks;
 

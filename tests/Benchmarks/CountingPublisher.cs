@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
-
 namespace GitOpsKafka.Benchmarks;
 
 /// <summary>Counts the published events and discards them.</summary>

@@ -1,7 +1,3 @@
-using System.Text;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Benchmarks;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Benchmarks;
 
 /// <summary>

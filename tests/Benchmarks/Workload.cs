@@ -1,12 +1,4 @@
-using System.Collections.Immutable;
-using System.Text;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Support;
+using GitOpsKafka.Core.Kinds.Topics;
 
 namespace GitOpsKafka.Benchmarks;
 

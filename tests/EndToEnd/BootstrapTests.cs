@@ -1,8 +1,4 @@
 using System.Diagnostics;
-using System.Text.Json.Nodes;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

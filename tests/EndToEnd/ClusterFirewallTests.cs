@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.EndToEnd;
 
 /// <summary>Tests the firewall of the test cluster in a mock network, without nodes.</summary>

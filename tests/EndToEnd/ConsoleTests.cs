@@ -1,10 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.Support.Consoles;
 using Microsoft.Playwright;
-using Xunit.Abstractions;
 using static Microsoft.Playwright.Assertions;
 
 namespace GitOpsKafka.Tests.EndToEnd;

@@ -1,7 +1,3 @@
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.EndToEnd;
 
 /// <summary>Tests <c>gitopskafka demo --cluster</c> as a first-time user runs it.</summary>

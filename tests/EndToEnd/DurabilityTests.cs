@@ -1,7 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

@@ -1,12 +1,6 @@
 using System.Diagnostics;
-using System.Globalization;
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using k8s;
 using k8s.Models;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

@@ -1,11 +1,6 @@
 using System.Diagnostics;
-using System.Globalization;
-using System.Text.Json;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

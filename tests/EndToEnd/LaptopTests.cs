@@ -1,7 +1,3 @@
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.EndToEnd;
 
 /// <summary>Runs the CLI on a machine that can reach only the API server.</summary>

@@ -1,10 +1,6 @@
-using System.Globalization;
-using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using k8s;
 using k8s.Models;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

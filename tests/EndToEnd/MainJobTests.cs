@@ -1,14 +1,8 @@
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.EndToEnd.Fixtures.Load;
 using k8s;
 using k8s.Models;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

@@ -1,18 +1,11 @@
 using System.Diagnostics;
-using System.Globalization;
-using System.Text;
-using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Mirrors;
 using GitOpsKafka.Tests.EndToEnd.Fixtures.Load;
 using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;
 using k8s.Models;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

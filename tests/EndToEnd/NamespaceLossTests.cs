@@ -1,9 +1,5 @@
 using System.Diagnostics;
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

@@ -1,7 +1,4 @@
-using System.Globalization;
-using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

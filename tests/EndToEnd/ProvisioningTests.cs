@@ -1,8 +1,5 @@
 using System.Diagnostics;
-using System.Globalization;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.Support.Scenarios;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

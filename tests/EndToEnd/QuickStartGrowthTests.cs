@@ -1,11 +1,8 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using GitOpsKafka.Core.Rendering;
 using k8s;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

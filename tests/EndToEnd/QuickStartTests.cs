@@ -1,6 +1,3 @@
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.EndToEnd;
 
 /// <summary>Tests <c>docs/quick-start.md</c> on a cluster that has no Kafka.</summary>

@@ -1,10 +1,5 @@
 using System.Diagnostics;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using k8s;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

@@ -1,18 +1,9 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using GitOpsKafka.Core.Kinds.Backups;
 using k8s;
 using k8s.Models;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

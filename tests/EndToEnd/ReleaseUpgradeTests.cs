@@ -1,15 +1,9 @@
 using System.Security.Cryptography;
-using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using GitOpsKafka.Core.Rendering;
 using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;
 using k8s.Models;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

@@ -1,8 +1,5 @@
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using GitOpsKafka.Clients.Kafka.Admin;
 using GitOpsKafka.Tests.EndToEnd.Fixtures.Load;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

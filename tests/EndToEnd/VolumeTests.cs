@@ -1,11 +1,8 @@
 using System.Diagnostics;
-using System.Globalization;
 using Confluent.Kafka;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;
 using k8s.Models;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;
 

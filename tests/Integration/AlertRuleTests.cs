@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Runs the tests of the alerting rules with promtool.</summary>

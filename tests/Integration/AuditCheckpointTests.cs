@@ -1,14 +1,11 @@
-using System.Text.Json.Nodes;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.AuditCheckpoints;
-using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.AuditCheckpoints;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Reading;
 using GitOpsKafka.Tests.Integration.Bus;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;

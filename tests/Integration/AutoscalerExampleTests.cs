@@ -1,9 +1,4 @@
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
 using k8s;
 using k8s.Models;
 using YamlDotNet.Serialization;

@@ -1,11 +1,3 @@
-using System.Text;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>

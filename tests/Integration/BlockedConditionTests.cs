@@ -1,11 +1,6 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Worker.Runner.Reporting;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration;

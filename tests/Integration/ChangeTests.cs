@@ -1,10 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Tests the life cycle of a cluster and of a topic when every change comes from a commit.</summary>
@@ -245,7 +238,7 @@ public sealed class ChangeTests(LivePlatform platform, ITestOutputHelper output)
             .FirstOrDefault(rejection => rejection is not null);
     }
 
-    private async Task<Platform.Observation.TopicView?> DescribeTopicAsync() =>
+    private async Task<TopicView?> DescribeTopicAsync() =>
         (await Platform.Admin.DescribeTopicsAsync(["ledger.entries"], default)).GetValueOrDefault("ledger.entries");
 
     private static string Topic(int partitions, string config = "", bool isProtected = false) =>

@@ -1,8 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Tests the commit statuses of a GitSource on a real Gitea.</summary>

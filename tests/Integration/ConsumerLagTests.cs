@@ -1,15 +1,11 @@
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Adapters.Lag;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Lag;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.Kafka.Connections;
+using GitOpsKafka.Clients.Lag;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Lag;
 using GitOpsKafka.Tests.Integration.Backups;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 

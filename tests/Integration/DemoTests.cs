@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.TestCluster;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 

@@ -1,17 +1,7 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Users;
 
 namespace GitOpsKafka.Tests.Integration;
 

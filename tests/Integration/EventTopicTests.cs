@@ -1,12 +1,8 @@
-using System.Text.Json;
 using CloudNative.CloudEvents;
 using CloudNative.CloudEvents.SystemTextJson;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
+using ResourceType = Confluent.Kafka.Admin.ResourceType;
 
 namespace GitOpsKafka.Tests.Integration;
 

@@ -1,12 +1,8 @@
 using System.Security.Cryptography;
-using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Bus.Spooling;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 using GitOpsKafka.Tests.Support.Git;
 using Microsoft.Extensions.Logging.Abstractions;

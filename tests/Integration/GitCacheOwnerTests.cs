@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
-using GitOpsKafka.Adapters.Git;
+using GitOpsKafka.Clients.Git;
 using GitOpsKafka.Reconciler.Git;
-using GitOpsKafka.TestCluster;
 using LibGit2Sharp;
 
 namespace GitOpsKafka.Tests.Integration;

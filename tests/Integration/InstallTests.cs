@@ -1,7 +1,3 @@
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Tests that a real API server accepts what <c>kubectl apply -k manifests/install</c> sends.</summary>

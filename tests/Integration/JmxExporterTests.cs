@@ -1,8 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
+using GitOpsKafka.Core.Rendering;
 
 namespace GitOpsKafka.Tests.Integration;
 

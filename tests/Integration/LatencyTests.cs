@@ -1,11 +1,4 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Globalization;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 

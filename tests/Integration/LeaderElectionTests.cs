@@ -1,13 +1,9 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Clients.Leases;
+using GitOpsKafka.Worker.Runner.Guards;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 

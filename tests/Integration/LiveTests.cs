@@ -1,9 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 namespace GitOpsKafka.Tests.Integration;
 

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Kafka.Admin;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration;

@@ -1,10 +1,5 @@
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 

@@ -1,8 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Support.Tracing;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 

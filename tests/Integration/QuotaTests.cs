@@ -1,8 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Clients.Kafka.Admin;
 
 namespace GitOpsKafka.Tests.Integration;
 

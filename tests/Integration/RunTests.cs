@@ -1,12 +1,9 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Cli.Run;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Cli.Run.Commands;
+using GitOpsKafka.Clients.Kubernetes;
 using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Tests.Support.Tracing;
 using Microsoft.Extensions.Options;

@@ -1,11 +1,7 @@
-using System.Text;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Clients.Kafka.Connections;
+using GitOpsKafka.Clients.Kafka.Protocol;
 
 namespace GitOpsKafka.Tests.Integration;
 

@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.TestCluster;
-using Xunit.Abstractions;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Core.Balancing;
 
 namespace GitOpsKafka.Tests.Integration;
 

@@ -1,11 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Tests resources that are applied with kubectl and are not managed by Git.</summary>
@@ -211,6 +203,6 @@ public sealed class UnmanagedResourceTests(LivePlatform platform, ITestOutputHel
     private IEnumerable<PlatformEvent> EventsSince(int eventsBefore) =>
         Platform.Events.All.Skip(eventsBefore).Select(arrival => arrival.Envelope.Data);
 
-    private async Task<GitOpsKafka.Platform.Observation.TopicView?> DescribeTopicAsync() =>
+    private async Task<TopicView?> DescribeTopicAsync() =>
         (await Platform.Admin.DescribeTopicsAsync([TopicName], default)).GetValueOrDefault(TopicName);
 }

@@ -1,8 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Support;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.Integration;
 
 /// <summary>Kubernetes 1.34 drops an image volume with its default feature gates.</summary>

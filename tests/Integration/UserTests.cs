@@ -1,13 +1,5 @@
-using System.Text;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Support;
-using Xunit.Abstractions;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Users.Logins;
 
 namespace GitOpsKafka.Tests.Integration;
 

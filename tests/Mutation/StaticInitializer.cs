@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Webhook.Admission;
 
 namespace GitOpsKafka.Tests.Mutation;

@@ -1,5 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka;
 
 namespace GitOpsKafka.Tests.Support;
 

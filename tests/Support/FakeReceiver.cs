@@ -1,8 +1,7 @@
 using System.Net;
-using System.Text.Json;
 using System.Threading.Channels;
 using GitOpsKafka.Reconciler.Feedback;
-using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Git.Fetching;
 using GitOpsKafka.Tests.Support.Git;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.CrdSchemas;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Kinds.Clusters;
 using GitOpsKafka.Ui.Hosting;
 
 namespace GitOpsKafka.Tests.Support;

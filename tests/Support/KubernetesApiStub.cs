@@ -1,7 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-
 namespace GitOpsKafka.Tests.Support;
 
 /// <summary>

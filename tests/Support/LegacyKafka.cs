@@ -1,8 +1,11 @@
 using System.Text.RegularExpressions;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Core.Connections;
 using GitOpsKafka.TestCluster;
+using AclBinding = Confluent.Kafka.Admin.AclBinding;
+using AclOperation = Confluent.Kafka.Admin.AclOperation;
+using ResourceType = Confluent.Kafka.Admin.ResourceType;
 
 namespace GitOpsKafka.Tests.Support;
 

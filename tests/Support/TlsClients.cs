@@ -1,8 +1,6 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Globalization;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 
 namespace GitOpsKafka.Tests.Support;
 

@@ -1,5 +1,5 @@
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol;
 
 namespace GitOpsKafka.Tests.Support;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Ports;
-
 namespace GitOpsKafka.Tests.Unit;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>

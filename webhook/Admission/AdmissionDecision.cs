@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Rules;
-
 namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>The decision on one admission request, before it is serialized. Immutable.</summary>

@@ -1,10 +1,5 @@
 using System.Buffers;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Clients.Kubernetes;
 
 namespace GitOpsKafka.Webhook.Admission;
 

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Core.Rules.General;
 
 namespace GitOpsKafka.Webhook.Admission;
 

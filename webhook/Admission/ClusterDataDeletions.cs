@@ -1,11 +1,7 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
 
 namespace GitOpsKafka.Webhook.Admission;
 

@@ -1,7 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Operations;
 
 namespace GitOpsKafka.Webhook.Admission;
 

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Encodings.Web;
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Webhook.Admission;
 

@@ -1,7 +1,4 @@
 using System.Buffers;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Webhook.Admission;
 

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>

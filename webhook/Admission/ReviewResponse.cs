@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using System.Text;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Clients.Kubernetes;
 
 namespace GitOpsKafka.Webhook.Admission;
 

@@ -1,8 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds;
 
 namespace GitOpsKafka.Webhook.Admission;
 

@@ -1,5 +1,3 @@
-using Microsoft.Extensions.Options;
-
 namespace GitOpsKafka.Webhook.Certificates;
 
 /// <summary>

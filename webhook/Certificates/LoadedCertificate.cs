@@ -1,6 +1,6 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 
 namespace GitOpsKafka.Webhook.Certificates;
 

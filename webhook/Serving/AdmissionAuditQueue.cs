@@ -1,6 +1,4 @@
 using System.Threading.Channels;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Webhook.Serving;
 

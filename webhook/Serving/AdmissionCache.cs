@@ -1,8 +1,4 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 
 namespace GitOpsKafka.Webhook.Serving;
 

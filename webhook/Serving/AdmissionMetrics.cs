@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Webhook.Admission;
 using GitOpsKafka.Webhook.Certificates;
 

@@ -1,6 +1,5 @@
 using System.Buffers;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kubernetes;
 using GitOpsKafka.Webhook.Admission;
 
 namespace GitOpsKafka.Webhook.Serving;

@@ -1,4 +1,3 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Webhook.Certificates;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;

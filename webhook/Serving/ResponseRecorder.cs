@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Webhook.Admission;
 
 namespace GitOpsKafka.Webhook.Serving;

@@ -1,5 +1,3 @@
-using GitOpsKafka.Adapters.Hosting;
-
 namespace GitOpsKafka.Webhook.Serving;
 
 /// <summary>Builds the host of the webhook process.</summary>

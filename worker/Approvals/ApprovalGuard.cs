@@ -1,11 +1,6 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Approvals;
 
-namespace GitOpsKafka.Controllers.Approvals;
+namespace GitOpsKafka.Worker.Approvals;
 
 /// <summary>
 /// Checks a loss that a worker has found just before its write. The planner may not have seen Kafka, or only an earlier

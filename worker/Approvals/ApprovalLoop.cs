@@ -1,12 +1,6 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Approvals;
 
-namespace GitOpsKafka.Controllers.Approvals;
+namespace GitOpsKafka.Worker.Approvals;
 
 /// <summary>Keeps the message of a change that waits for an approval current, because clients keep writing.</summary>
 internal sealed class ApprovalLoop(UncachedObserver observer, ApprovalReporter reporter, StatusWriter status)

@@ -1,10 +1,7 @@
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Approvals;
+namespace GitOpsKafka.Worker.Approvals;
 
 /// <summary>Describes the wait for an approval, and keeps its record. Thread-safe.</summary>
 internal sealed class ApprovalReporter(ILossReader losses, OperationRecorder records, TimeProvider time)

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Controllers.Approvals;
+namespace GitOpsKafka.Worker.Approvals;
 
 /// <summary>Finds out whether a change has no records to delete, and therefore needs no approval.</summary>
 internal static class EmptyTopics

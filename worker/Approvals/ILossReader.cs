@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Controllers.Approvals;
+namespace GitOpsKafka.Worker.Approvals;
 
 /// <summary>Finds what a change that waits for an approval would destroy. Thread-safe.</summary>
 internal interface ILossReader

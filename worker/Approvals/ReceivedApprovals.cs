@@ -1,8 +1,6 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
 
-namespace GitOpsKafka.Controllers.Approvals;
+namespace GitOpsKafka.Worker.Approvals;
 
 /// <summary>
 /// Passes the approval in the last request of a resource to its loop, which accepts a past loss with it. The reconciler

@@ -1,15 +1,9 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
 
-namespace GitOpsKafka.Controllers.Backups;
+namespace GitOpsKafka.Worker.Backups;
 
 /// <summary>
 /// Reconciles a KafkaBackup or a KafkaRestore. It applies the resource, the token and the generated objects, and does

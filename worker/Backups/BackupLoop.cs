@@ -1,10 +1,6 @@
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Backups;
 
-namespace GitOpsKafka.Controllers.Backups;
+namespace GitOpsKafka.Worker.Backups;
 
 /// <summary>Polls the pods of each KafkaBackup and KafkaRestore, and reports their work.</summary>
 internal sealed class BackupLoop(BackupMonitor monitor, BackupPodClient client) : ControlLoop

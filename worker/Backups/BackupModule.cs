@@ -1,13 +1,9 @@
-using GitOpsKafka.Adapters.Backups;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Controllers.Topics;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Clients.Backups;
+using GitOpsKafka.Core.Kinds.Backups;
+using GitOpsKafka.Worker.Topics;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace GitOpsKafka.Controllers.Backups;
+namespace GitOpsKafka.Worker.Backups;
 
 /// <summary>Registers the services that reconcile KafkaBackups and KafkaRestores.</summary>
 internal static class BackupModule

@@ -1,17 +1,10 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Kinds.Backups.Status;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
+using GitOpsKafka.Core.Kinds.Backups.Status;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Controllers.Backups;
+namespace GitOpsKafka.Worker.Backups;
 
 /// <summary>Polls the first pod of a backup or a restore, and finds out why it does not respond. Thread-safe.</summary>
 internal sealed class BackupPodObserver(

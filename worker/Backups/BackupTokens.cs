@@ -1,12 +1,7 @@
 using System.Net;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
 
-namespace GitOpsKafka.Controllers.Backups;
+namespace GitOpsKafka.Worker.Backups;
 
 /// <summary>Reads and generates the tokens of backup pods and restore pods. Thread-safe.</summary>
 internal sealed class BackupTokens(IKubernetesApi kubernetes)

@@ -1,12 +1,10 @@
-using GitOpsKafka.Controllers.Clusters.Nodes;
-using GitOpsKafka.Controllers.Clusters.Scaling;
-using GitOpsKafka.Controllers.Clusters.Security;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
+using GitOpsKafka.Worker.Clusters.Nodes;
+using GitOpsKafka.Worker.Clusters.Scaling;
+using GitOpsKafka.Worker.Clusters.Security;
 
-namespace GitOpsKafka.Controllers.Clusters;
+namespace GitOpsKafka.Worker.Clusters;
 
 /// <summary>
 /// Stops an update that admission denies, if other writes would precede that of the resource. Those are the record of a

@@ -1,10 +1,6 @@
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
 
-namespace GitOpsKafka.Controllers.Clusters;
+namespace GitOpsKafka.Worker.Clusters;
 
 /// <summary>A loop over the KafkaClusters that match their schema and are not being deleted.</summary>
 internal abstract class ClusterLoop : ControlLoop

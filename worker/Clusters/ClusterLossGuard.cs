@@ -1,17 +1,11 @@
 using System.Net;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Approvals;
-using GitOpsKafka.Controllers.Clusters.Healing;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.EventClusters;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Worker.Approvals;
+using GitOpsKafka.Worker.Clusters.Healing;
 
-namespace GitOpsKafka.Controllers.Clusters;
+namespace GitOpsKafka.Worker.Clusters;
 
 /// <summary>Requires an approval for a change of a cluster that would delete records. Thread-safe.</summary>
 internal sealed class ClusterLossGuard(

@@ -1,28 +1,24 @@
-using GitOpsKafka.Controllers.Clusters.Automation;
-using GitOpsKafka.Controllers.Clusters.Canary;
-using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Controllers.Clusters.Configuration;
-using GitOpsKafka.Controllers.Clusters.Healing;
-using GitOpsKafka.Controllers.Clusters.Health;
-using GitOpsKafka.Controllers.Clusters.Migration;
-using GitOpsKafka.Controllers.Clusters.Monitoring;
-using GitOpsKafka.Controllers.Clusters.Nodes;
-using GitOpsKafka.Controllers.Clusters.Operations;
-using GitOpsKafka.Controllers.Clusters.Quorums;
-using GitOpsKafka.Controllers.Clusters.Replication;
-using GitOpsKafka.Controllers.Clusters.Rolling;
-using GitOpsKafka.Controllers.Clusters.Scaling;
-using GitOpsKafka.Controllers.Clusters.Security;
-using GitOpsKafka.Controllers.Clusters.Teardowns;
-using GitOpsKafka.Controllers.Clusters.Upgrades;
-using GitOpsKafka.Controllers.Clusters.Volumes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Observers.Clusters;
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Clients.Observers.Clusters;
+using GitOpsKafka.Worker.Clusters.Automation;
+using GitOpsKafka.Worker.Clusters.Canary;
+using GitOpsKafka.Worker.Clusters.Certificates;
+using GitOpsKafka.Worker.Clusters.Configuration;
+using GitOpsKafka.Worker.Clusters.Healing;
+using GitOpsKafka.Worker.Clusters.Health;
+using GitOpsKafka.Worker.Clusters.Migration;
+using GitOpsKafka.Worker.Clusters.Monitoring;
+using GitOpsKafka.Worker.Clusters.Nodes;
+using GitOpsKafka.Worker.Clusters.Operations;
+using GitOpsKafka.Worker.Clusters.Quorums;
+using GitOpsKafka.Worker.Clusters.Replication;
+using GitOpsKafka.Worker.Clusters.Rolling;
+using GitOpsKafka.Worker.Clusters.Scaling;
+using GitOpsKafka.Worker.Clusters.Security;
+using GitOpsKafka.Worker.Clusters.Teardowns;
+using GitOpsKafka.Worker.Clusters.Upgrades;
+using GitOpsKafka.Worker.Clusters.Volumes;
 
-namespace GitOpsKafka.Controllers.Clusters;
+namespace GitOpsKafka.Worker.Clusters;
 
 /// <summary>Registers the services that reconcile KafkaClusters.</summary>
 internal static class ClusterModule

@@ -1,9 +1,8 @@
-using GitOpsKafka.Controllers.Clusters.Scaling;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Worker.Clusters.Scaling;
 
-namespace GitOpsKafka.Controllers.Clusters;
+namespace GitOpsKafka.Worker.Clusters;
 
 /// <summary>Observes a cluster and plans the remaining change. Thread-safe.</summary>
 internal sealed class ClusterPlanner(ClusterReader observer, TrafficHistory traffic, WorkerImageReader images)
@@ -44,7 +43,7 @@ internal sealed class ClusterPlanner(ClusterReader observer, TrafficHistory traf
     }
 
     /// <summary>Adds the configuration of the running brokers to the run's observation and plans again.</summary>
-    /// <exception cref="GitOpsKafka.Contracts.ServerApiException">The request to Kafka failed.</exception>
+    /// <exception cref="ServerApiException">The request to Kafka failed.</exception>
     public async Task<ClusterSnapshot> WithSettingsAsync(ClusterRun run, CancellationToken cancellationToken) =>
         CreateSnapshot(run, await observer.WithSettingsAsync(run.Observed, run.Cluster.Key, cancellationToken));
 

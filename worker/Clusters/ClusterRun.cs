@@ -1,18 +1,14 @@
-using System.Text.Json;
-using GitOpsKafka.Controllers.Clusters.Monitoring;
-using GitOpsKafka.Controllers.Clusters.Rolling;
-using GitOpsKafka.Controllers.Clusters.Scaling;
-using GitOpsKafka.Controllers.Clusters.Volumes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Clusters.Monitoring;
+using GitOpsKafka.Worker.Clusters.Rolling;
+using GitOpsKafka.Worker.Clusters.Scaling;
+using GitOpsKafka.Worker.Clusters.Volumes;
 
-namespace GitOpsKafka.Controllers.Clusters;
+namespace GitOpsKafka.Worker.Clusters;
 
 /// <summary>
 /// The state of one attempt to apply a change to a KafkaCluster, from its start to its outcome. Not thread-safe; held

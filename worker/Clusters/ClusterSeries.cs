@@ -1,7 +1,6 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Controllers.Clusters;
+namespace GitOpsKafka.Worker.Clusters;
 
 /// <summary>Creates the measurements of gauges that have the labels <c>namespace</c> and <c>cluster</c>.</summary>
 internal static class ClusterSeries

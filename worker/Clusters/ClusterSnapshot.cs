@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
-namespace GitOpsKafka.Controllers.Clusters;
+namespace GitOpsKafka.Worker.Clusters;
 
 /// <summary>One observation of a cluster, with the change that was planned from it. Immutable.</summary>
 /// <param name="Change">The remaining change; null if the live state matches the desired state.</param>

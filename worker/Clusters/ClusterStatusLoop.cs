@@ -1,22 +1,15 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Clusters.Automation;
-using GitOpsKafka.Controllers.Clusters.Growth;
-using GitOpsKafka.Controllers.Clusters.Health;
-using GitOpsKafka.Controllers.Clusters.Monitoring;
-using GitOpsKafka.Controllers.Clusters.Upgrades;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Status;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Status;
+using GitOpsKafka.Worker.Clusters.Automation;
+using GitOpsKafka.Worker.Clusters.Growth;
+using GitOpsKafka.Worker.Clusters.Health;
+using GitOpsKafka.Worker.Clusters.Monitoring;
+using GitOpsKafka.Worker.Clusters.Upgrades;
 
-namespace GitOpsKafka.Controllers.Clusters;
+namespace GitOpsKafka.Worker.Clusters;
 
 /// <summary>Keeps the status of every KafkaCluster up to date.</summary>
 internal sealed class ClusterStatusLoop(

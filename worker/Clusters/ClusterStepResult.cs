@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Controllers.Clusters;
+namespace GitOpsKafka.Worker.Clusters;
 
 /// <summary>The result of one execution of an <see cref="IClusterStep"/>. A closed hierarchy. Immutable.</summary>
 internal abstract record ClusterStepResult
@@ -21,7 +21,7 @@ internal abstract record ClusterStepResult
         /// </summary>
         public string Progress { get; init; } = "";
 
-        /// <inheritdoc cref="GitOpsKafka.Platform.Kinds.Clusters.Rolling.RollingRestartAction.Wait.IsIntentional"/>
+        /// <inheritdoc cref="Core.Kinds.Clusters.Rolling.RollingRestartAction.Wait.IsIntentional"/>
         public bool IsIntentional { get; init; }
 
         /// <summary>Whether the wait has no deadline. Unlike an intentional wait, it delays the later steps.</summary>

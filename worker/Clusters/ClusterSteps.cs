@@ -1,20 +1,19 @@
-using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Controllers.Clusters.Configuration;
-using GitOpsKafka.Controllers.Clusters.Growth;
-using GitOpsKafka.Controllers.Clusters.Healing;
-using GitOpsKafka.Controllers.Clusters.Listeners;
-using GitOpsKafka.Controllers.Clusters.Migration;
-using GitOpsKafka.Controllers.Clusters.Nodes;
-using GitOpsKafka.Controllers.Clusters.Quorums;
-using GitOpsKafka.Controllers.Clusters.Replication;
-using GitOpsKafka.Controllers.Clusters.Rolling;
-using GitOpsKafka.Controllers.Clusters.Scaling;
-using GitOpsKafka.Controllers.Clusters.Security;
-using GitOpsKafka.Controllers.Clusters.Upgrades;
-using GitOpsKafka.Controllers.Clusters.Volumes;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Worker.Clusters.Certificates;
+using GitOpsKafka.Worker.Clusters.Configuration;
+using GitOpsKafka.Worker.Clusters.Growth;
+using GitOpsKafka.Worker.Clusters.Healing;
+using GitOpsKafka.Worker.Clusters.Listeners;
+using GitOpsKafka.Worker.Clusters.Migration;
+using GitOpsKafka.Worker.Clusters.Nodes;
+using GitOpsKafka.Worker.Clusters.Quorums;
+using GitOpsKafka.Worker.Clusters.Replication;
+using GitOpsKafka.Worker.Clusters.Rolling;
+using GitOpsKafka.Worker.Clusters.Scaling;
+using GitOpsKafka.Worker.Clusters.Security;
+using GitOpsKafka.Worker.Clusters.Upgrades;
+using GitOpsKafka.Worker.Clusters.Volumes;
 
-namespace GitOpsKafka.Controllers.Clusters;
+namespace GitOpsKafka.Worker.Clusters;
 
 /// <summary>The steps of a cluster change. A step runs only when all earlier steps have nothing to do.</summary>
 internal static class ClusterSteps

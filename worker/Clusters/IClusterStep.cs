@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Controllers.Clusters;
+namespace GitOpsKafka.Worker.Clusters;
 
 /// <summary>
 /// One step in the reconciliation of a KafkaCluster. <see cref="ClusterSteps"/> defines their order. Each step decides

@@ -1,6 +1,4 @@
-using GitOpsKafka.Controllers.Runner;
-
-namespace GitOpsKafka.Controllers.Clusters;
+namespace GitOpsKafka.Worker.Clusters;
 
 /// <summary>
 /// Fails a change whose generated objects do not pass the <see cref="WritePreflight"/> or need an approval.

@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Controllers.Clusters;
+namespace GitOpsKafka.Worker.Clusters;
 
 /// <summary>Writes the annotations in which the worker keeps state on clusters, pods and PVCs.</summary>
 internal static class WorkerAnnotations

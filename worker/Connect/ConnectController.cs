@@ -1,15 +1,8 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.LogLevels;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Connect.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Kinds.Connect.Rendering;
+using GitOpsKafka.Worker.LogLevels;
 
-namespace GitOpsKafka.Controllers.Connect;
+namespace GitOpsKafka.Worker.Connect;
 
 /// <summary>
 /// Reconciles a KafkaConnect. It writes the generated objects and waits until Kubernetes has rolled out the Connect

@@ -1,8 +1,6 @@
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Controllers.Runner;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Clients.Kafka;
 
-namespace GitOpsKafka.Controllers.Connect;
+namespace GitOpsKafka.Worker.Connect;
 
 /// <summary>Registers the services that reconcile KafkaConnects.</summary>
 internal static class ConnectModule

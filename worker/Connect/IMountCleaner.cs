@@ -1,7 +1,4 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Controllers.Connect;
+namespace GitOpsKafka.Worker.Connect;
 
 /// <summary>Deletes generated Secrets before a write unmounts them. Afterward, no object would name them.</summary>
 internal interface IMountCleaner

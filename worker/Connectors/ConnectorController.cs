@@ -1,18 +1,10 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Approvals;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Worker.Approvals;
+using GitOpsKafka.Worker.Deletions;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Connectors;
+namespace GitOpsKafka.Worker.Connectors;
 
 /// <summary>
 /// Reconciles a KafkaConnector. It applies the resource and then configures the connector in Kafka Connect.

@@ -1,8 +1,4 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using Microsoft.Extensions.DependencyInjection;
-
-namespace GitOpsKafka.Controllers.Connectors;
+namespace GitOpsKafka.Worker.Connectors;
 
 /// <summary>Registers the services that reconcile KafkaConnectors and monitor their Connect clusters.</summary>
 internal static class ConnectorModule

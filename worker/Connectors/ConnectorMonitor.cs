@@ -1,20 +1,9 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Status;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Network;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Writes;
 
-namespace GitOpsKafka.Controllers.Connectors;
+namespace GitOpsKafka.Worker.Connectors;
 
 /// <summary>
 /// Reports the state of each connector's tasks, and restarts failed connectors and tasks if the manifest enables that.

@@ -1,13 +1,7 @@
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Worker.Deletions;
 
-namespace GitOpsKafka.Controllers.Connectors;
+namespace GitOpsKafka.Worker.Connectors;
 
 /// <summary>
 /// Deletes the connector of a terminating KafkaConnector from Kafka Connect. Its offsets are kept. Thread-safe.

@@ -1,11 +1,9 @@
-using GitOpsKafka.Controllers.Migrations.Connectors;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Migrations.Connectors;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Connectors;
+namespace GitOpsKafka.Worker.Connectors;
 
 /// <summary>
 /// Keeps the record of a requested restart. A crash between the restart and its result repeats the restart, which

@@ -1,7 +1,4 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Controllers.Connectors;
+namespace GitOpsKafka.Worker.Connectors;
 
 /// <summary>The state of one attempt to apply a KafkaConnector. Not thread-safe; held only in memory.</summary>
 internal sealed class ConnectorRun(RunContext context, DesiredResource desired) : ChangeRun(context, desired)

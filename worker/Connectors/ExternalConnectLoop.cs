@@ -1,15 +1,10 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Clusters.Health;
-using GitOpsKafka.Controllers.ExternalClusters;
-using GitOpsKafka.Controllers.ExternalServices;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.ExternalServices;
+using GitOpsKafka.Worker.Clusters.Health;
+using GitOpsKafka.Worker.ExternalClusters;
+using GitOpsKafka.Worker.ExternalServices;
 
-namespace GitOpsKafka.Controllers.Connectors;
+namespace GitOpsKafka.Worker.Connectors;
 
 /// <summary>Reports the connection of each ExternalKafkaConnect, and the tasks of its connectors.</summary>
 internal sealed class ExternalConnectLoop(

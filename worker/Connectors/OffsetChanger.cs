@@ -1,18 +1,10 @@
-using System.Text.Json;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.Migrations.Connectors;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Deletions;
+using GitOpsKafka.Worker.Migrations.Connectors;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Connectors;
+namespace GitOpsKafka.Worker.Connectors;
 
 /// <summary>
 /// Applies the request in <c>spec.offsets</c> to a stopped connector. A later step resumes the connector, so a crash in

@@ -1,7 +1,5 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Core.EventClusters;
 
 namespace GitOpsKafka.Worker.Consuming;
 

@@ -1,6 +1,5 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Leases;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Leases;
 
 namespace GitOpsKafka.Worker.Consuming;
 

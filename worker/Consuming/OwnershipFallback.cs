@@ -1,7 +1,6 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.Leases;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Clients.Leases;
 
 namespace GitOpsKafka.Worker.Consuming;
 

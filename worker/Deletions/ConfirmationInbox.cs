@@ -1,8 +1,6 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Clients.Bus.Delivering;
 
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>
 /// Passes the confirmations that arrive as events to the runs that wait for them, and drops all others. Thread-safe.

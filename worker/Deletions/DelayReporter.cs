@@ -1,13 +1,8 @@
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>Records the deadline of a delayed deletion on its resource, and describes it. Thread-safe.</summary>
 internal sealed class DelayReporter(

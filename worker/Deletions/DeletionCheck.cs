@@ -1,12 +1,8 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using Microsoft.Extensions.Hosting;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Identity;
 
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>
 /// Plans a requested deletion from the live resource, and checks that the request can still be trusted. It runs before

@@ -1,6 +1,4 @@
-using GitOpsKafka.Controllers.Runner;
-
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>Thrown instead of sending a write that the <see cref="DeletionGate"/> denies.</summary>
 /// <param name="result">The result of the step that attempted the write; by default, its change fails.</param>

@@ -1,18 +1,12 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Balancing.Moves;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Writes;
 
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>
 /// The check immediately before every write that cannot be undone. The worker's clients call it, so a kind cannot skip

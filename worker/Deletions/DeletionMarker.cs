@@ -1,10 +1,4 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>Writes the mark of <see cref="ConfirmedDeletions"/>. Thread-safe.</summary>
 internal sealed class DeletionMarker(IKubernetesApi kubernetes, ILogger<DeletionMarker> logger)

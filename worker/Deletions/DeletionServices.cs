@@ -1,10 +1,6 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Controllers.Approvals;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Worker.Approvals;
 
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>Registers the deletion gate, the approvals and the deletion delay.</summary>
 internal static class DeletionServices

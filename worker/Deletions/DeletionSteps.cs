@@ -1,8 +1,4 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>
 /// Runs the part of a deletion that is the same for every kind, and then the kind's own step. Thread-safe.

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>A write that cannot be undone. Immutable.</summary>
 /// <param name="Server">The resource of the server that has the object; null for a Kubernetes object.</param>

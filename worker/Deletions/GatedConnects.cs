@@ -1,9 +1,6 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>
 /// Passes the deletion of a connector or its offsets through the <see cref="DeletionGate"/>. Thread-safe.

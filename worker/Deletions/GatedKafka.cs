@@ -1,13 +1,9 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Balancing.Moves;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Worker.Writes;
 
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>
 /// Passes the destructive writes to Kafka and to registries through the <see cref="DeletionGate"/>. Thread-safe.

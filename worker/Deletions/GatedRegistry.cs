@@ -1,10 +1,7 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>Passes the deletion of a subject through the <see cref="DeletionGate"/>. Thread-safe.</summary>
 internal sealed class GatedRegistry(ISchemaRegistry inner, ResourceKey registry, DeletionGate gate) : ISchemaRegistry

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>Finds who still uses the object of a resource whose deletion is delayed. Thread-safe.</summary>
 internal interface IClientReader

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 internal static partial class Log
 {

@@ -1,9 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>Distinguishes the topic whose deletion was delayed from a later one with the same name.</summary>
 internal static class RecreatedTopics

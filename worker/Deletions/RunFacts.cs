@@ -1,10 +1,7 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Gating;
 
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>Collects the facts that updates, deletions and restarts have in common. It sends no request.</summary>
 internal static class RunFacts

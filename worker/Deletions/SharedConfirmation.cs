@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>
 /// The last confirmation that one commit is the head of its source. The other changes of that commit use it, so that a

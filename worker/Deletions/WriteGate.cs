@@ -1,14 +1,8 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Worker.Writes;
 
-namespace GitOpsKafka.Controllers.Deletions;
+namespace GitOpsKafka.Worker.Deletions;
 
 /// <summary>
 /// Asks the <see cref="EffectGate"/> immediately before an update that cannot be undone. A revert sends no request if

@@ -6,11 +6,8 @@ using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Network;
+using GitOpsKafka.Core.Rendering;
 
 namespace GitOpsKafka.Worker.Downloads;
 

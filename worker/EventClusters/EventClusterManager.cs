@@ -1,7 +1,5 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Leases;
-using Microsoft.Extensions.Hosting;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Leases;
 
 namespace GitOpsKafka.Worker.EventClusters;
 

@@ -1,9 +1,4 @@
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.EventClusters;
 using GitOpsKafka.Worker.Setup;
 
 namespace GitOpsKafka.Worker.EventClusters;

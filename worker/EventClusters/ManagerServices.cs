@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Clients.Bus.Delivering;
 
 namespace GitOpsKafka.Worker.EventClusters;
 

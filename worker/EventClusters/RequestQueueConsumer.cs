@@ -1,11 +1,7 @@
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Tracing;
+using GitOpsKafka.Core.EventClusters;
 
 namespace GitOpsKafka.Worker.EventClusters;
 

@@ -1,11 +1,4 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Controllers.ExternalClusters;
+namespace GitOpsKafka.Worker.ExternalClusters;
 
 /// <summary>Writes the status of an external server, and reports each change of its connection. Thread-safe.</summary>
 internal sealed class ConnectionReporter(

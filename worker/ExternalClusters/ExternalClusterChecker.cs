@@ -1,14 +1,8 @@
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Monitoring;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Worker.Clusters.Monitoring;
 
-namespace GitOpsKafka.Controllers.ExternalClusters;
+namespace GitOpsKafka.Worker.ExternalClusters;
 
 /// <summary>Connects to an external cluster and reports the result in its status. Thread-safe.</summary>
 internal sealed class ExternalClusterChecker(

@@ -1,9 +1,7 @@
-using GitOpsKafka.Controllers.Clusters.Configuration;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Worker.Clusters.Configuration;
 
-namespace GitOpsKafka.Controllers.ExternalClusters;
+namespace GitOpsKafka.Worker.ExternalClusters;
 
 /// <summary>Applies and deletes an ExternalKafkaCluster. It sets the quotas once the resource is applied.</summary>
 internal sealed class ExternalClusterController(ReportingApplier resources, ObjectWriter writer, QuotaWriter quotas)

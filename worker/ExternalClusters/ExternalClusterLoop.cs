@@ -1,15 +1,9 @@
-using GitOpsKafka.Controllers.Clusters.Health;
-using GitOpsKafka.Controllers.Clusters.Monitoring;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Core.Kinds.Clusters.Quotas;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Worker.Clusters.Health;
+using GitOpsKafka.Worker.Clusters.Monitoring;
 
-namespace GitOpsKafka.Controllers.ExternalClusters;
+namespace GitOpsKafka.Worker.ExternalClusters;
 
 /// <summary>Checks the connection of each external cluster that this worker owns, and less often its access.</summary>
 internal sealed class ExternalClusterLoop(

@@ -1,8 +1,4 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using Microsoft.Extensions.DependencyInjection;
-
-namespace GitOpsKafka.Controllers.ExternalClusters;
+namespace GitOpsKafka.Worker.ExternalClusters;
 
 /// <summary>Registers the services that reconcile ExternalKafkaClusters.</summary>
 internal static class ExternalClusterModule

@@ -1,12 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Controllers.Clusters.Health;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Worker.Clusters.Health;
 
-namespace GitOpsKafka.Controllers.ExternalClusters;
+namespace GitOpsKafka.Worker.ExternalClusters;
 
 /// <summary>Checks each server at the interval of the health checks, and after its spec has changed.</summary>
 internal abstract class ServerCheckLoop(IOptions<HealthOptions> options, params ImmutableArray<ResourceType> types)

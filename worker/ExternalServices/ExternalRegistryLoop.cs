@@ -1,15 +1,11 @@
-using GitOpsKafka.Controllers.Approvals;
-using GitOpsKafka.Controllers.Clusters.Health;
-using GitOpsKafka.Controllers.ExternalClusters;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Kinds.ExternalServices;
+using GitOpsKafka.Worker.Approvals;
+using GitOpsKafka.Worker.Clusters.Health;
+using GitOpsKafka.Worker.ExternalClusters;
 
-namespace GitOpsKafka.Controllers.ExternalServices;
+namespace GitOpsKafka.Worker.ExternalServices;
 
 /// <summary>Reports the connection and the highest IDs of each ExternalSchemaRegistry in its status.</summary>
 internal sealed class ExternalRegistryLoop(

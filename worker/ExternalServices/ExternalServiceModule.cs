@@ -1,9 +1,6 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Core.Kinds.ExternalServices;
 
-namespace GitOpsKafka.Controllers.ExternalServices;
+namespace GitOpsKafka.Worker.ExternalServices;
 
 /// <summary>Registers the services that reconcile external registries and Connect clusters.</summary>
 internal static class ExternalServiceModule

@@ -1,10 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Controllers.ExternalServices;
+namespace GitOpsKafka.Worker.ExternalServices;
 
 /// <summary>Checks the connection of an external registry or Connect cluster.</summary>
 internal static class ServiceChecks

@@ -1,13 +1,8 @@
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Groups;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Groups;
+namespace GitOpsKafka.Worker.Groups;
 
 /// <summary>
 /// Finds the result of a running reset whose request or resource was removed, so that no change advances it. It only

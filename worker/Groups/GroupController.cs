@@ -1,15 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Observers.Groups;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Clients.Observers.Groups;
+using GitOpsKafka.Core.Kinds.Groups;
 
-namespace GitOpsKafka.Controllers.Groups;
+namespace GitOpsKafka.Worker.Groups;
 
 /// <summary>
 /// Reconciles a KafkaGroup. It applies the resource, configures the group and then resets its offsets.

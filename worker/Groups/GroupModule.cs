@@ -1,8 +1,4 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using Microsoft.Extensions.DependencyInjection;
-
-namespace GitOpsKafka.Controllers.Groups;
+namespace GitOpsKafka.Worker.Groups;
 
 /// <summary>Registers the services that reconcile KafkaGroups.</summary>
 internal static class GroupModule

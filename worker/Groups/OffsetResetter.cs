@@ -1,16 +1,10 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Observers.Groups;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Observers.Groups;
+using GitOpsKafka.Core.Kinds.Groups;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Deletions;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Groups;
+namespace GitOpsKafka.Worker.Groups;
 
 /// <summary>
 /// Applies the offset reset of a group at most once. Each step continues from the record and from Kafka, so the worker

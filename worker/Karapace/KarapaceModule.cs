@@ -1,10 +1,7 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Karapace.RestProxies;
 
-namespace GitOpsKafka.Controllers.Karapace;
+namespace GitOpsKafka.Worker.Karapace;
 
 /// <summary>Registers the services that reconcile SchemaRegistries and RestProxies.</summary>
 internal static class KarapaceModule

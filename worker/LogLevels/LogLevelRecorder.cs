@@ -1,10 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Controllers.LogLevels;
+namespace GitOpsKafka.Worker.LogLevels;
 
 /// <summary>
 /// Records in the status which pods need new log levels, so that any worker sets them, also after their removal from the

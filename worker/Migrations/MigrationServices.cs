@@ -1,12 +1,10 @@
-using GitOpsKafka.Controllers.Migrations.Clusters;
-using GitOpsKafka.Controllers.Migrations.Connectors;
-using GitOpsKafka.Controllers.Migrations.Groups;
-using GitOpsKafka.Controllers.Migrations.Users;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Scheduling;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Worker.Migrations.Clusters;
+using GitOpsKafka.Worker.Migrations.Connectors;
+using GitOpsKafka.Worker.Migrations.Groups;
+using GitOpsKafka.Worker.Migrations.Users;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Migrations;
+namespace GitOpsKafka.Worker.Migrations;
 
 /// <summary>
 /// Registers the migrations of what earlier releases have stored in Kubernetes. Each is a loop that selects only the

@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Controllers.Migrations;
+namespace GitOpsKafka.Worker.Migrations;
 
 /// <summary>
 /// Converts the annotations in which the releases up to 0.2.0 recorded the origin of a manifest. They stay on the

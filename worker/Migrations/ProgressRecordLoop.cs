@@ -1,11 +1,7 @@
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Migrations;
+namespace GitOpsKafka.Worker.Migrations;
 
 /// <summary>
 /// Ends the records with which 0.2.0 only reported progress. Work that converges continues without a record. A CA

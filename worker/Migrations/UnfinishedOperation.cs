@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Controllers.Migrations;
+namespace GitOpsKafka.Worker.Migrations;
 
 /// <summary>
 /// An operation that an earlier release has begun, and that this release cannot continue, such as the takeover of a

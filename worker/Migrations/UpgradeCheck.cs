@@ -1,16 +1,11 @@
 using System.Net;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Migrations.Clusters;
-using GitOpsKafka.Controllers.Migrations.Groups;
-using GitOpsKafka.Controllers.Migrations.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Migrations.Clusters;
+using GitOpsKafka.Worker.Migrations.Groups;
+using GitOpsKafka.Worker.Migrations.Users;
 
-namespace GitOpsKafka.Controllers.Migrations;
+namespace GitOpsKafka.Worker.Migrations;
 
 /// <summary>Finds the operations that must finish before an upgrade to this release. It only reads.</summary>
 internal static class UpgradeCheck

@@ -1,9 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Mirrors;
 
-namespace GitOpsKafka.Controllers.Mirrors;
+namespace GitOpsKafka.Worker.Mirrors;
 
 /// <summary>
 /// Finds the groups of one mirror that may skip records in the target. MirrorMaker never lowers an offset there, so a

@@ -1,8 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Controllers.Mirrors;
+namespace GitOpsKafka.Worker.Mirrors;
 
 /// <summary>
 /// Removes transaction markers and aborted records from the backlog of one mirror. MirrorMaker stores the offset of the

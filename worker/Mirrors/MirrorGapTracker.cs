@@ -1,14 +1,8 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Approvals;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Kinds.Mirrors;
+using GitOpsKafka.Worker.Approvals;
 
-namespace GitOpsKafka.Controllers.Mirrors;
+namespace GitOpsKafka.Worker.Mirrors;
 
 /// <summary>
 /// Keeps the <see cref="MirrorLedger"/> of one mirror, and publishes its gaps. An event is saved with the ledger and

@@ -1,11 +1,7 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Mirrors;
 
-namespace GitOpsKafka.Controllers.Mirrors;
+namespace GitOpsKafka.Worker.Mirrors;
 
 /// <summary>Runs <see cref="MirrorMonitor"/> for each KafkaMirror that a change has applied.</summary>
 internal sealed class MirrorLoop(Func<MirrorMonitor> createMonitor, MirrorMetrics metrics) : ControlLoop

@@ -1,9 +1,6 @@
-using GitOpsKafka.Controllers.Connect;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Worker.Connect;
 
-namespace GitOpsKafka.Controllers.Mirrors;
+namespace GitOpsKafka.Worker.Mirrors;
 
 /// <summary>Registers the services that reconcile KafkaMirrors.</summary>
 internal static class MirrorModule

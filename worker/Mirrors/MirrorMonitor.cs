@@ -1,15 +1,7 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Connectors;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Core.Kinds.Mirrors;
+using GitOpsKafka.Worker.Connectors;
 
-namespace GitOpsKafka.Controllers.Mirrors;
+namespace GitOpsKafka.Worker.Mirrors;
 
 /// <summary>
 /// Keeps the Secret of a mirror current, restarts its failed connectors, and reports their state, the lag and the gaps.

@@ -1,12 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Mirrors;
 
-namespace GitOpsKafka.Controllers.Mirrors;
+namespace GitOpsKafka.Worker.Mirrors;
 
 /// <summary>
 /// Measures the progress of one mirror from the offsets in Kafka Connect and in both clusters. It only reads. Not

@@ -1,10 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Mirrors;
 
-namespace GitOpsKafka.Controllers.Mirrors;
+namespace GitOpsKafka.Worker.Mirrors;
 
 /// <summary>Reads the retention in the sources and targets of mirrors.</summary>
 public static class MirrorRetentionReader

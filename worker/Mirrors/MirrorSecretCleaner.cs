@@ -1,10 +1,7 @@
-using GitOpsKafka.Controllers.Connect;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Mirrors;
+using GitOpsKafka.Worker.Connect;
 
-namespace GitOpsKafka.Controllers.Mirrors;
+namespace GitOpsKafka.Worker.Mirrors;
 
 /// <summary>Deletes the Secrets of removed mirrors when the Connect workers no longer need them. Thread-safe.</summary>
 internal sealed class MirrorSecretCleaner(IKubernetesApi kubernetes) : IMountCleaner

@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Controllers.Operations;
+namespace GitOpsKafka.Worker.Operations;
 
 /// <summary>A migration that creates records. Until it is done, a missing record proves nothing. Thread-safe.</summary>
 internal interface IRecordMigration

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Controllers.Operations;
+namespace GitOpsKafka.Worker.Operations;
 
 internal static partial class Log
 {

@@ -1,14 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Writes;
 
-namespace GitOpsKafka.Controllers.Operations;
+namespace GitOpsKafka.Worker.Operations;
 
 /// <summary>
 /// Stores what <see cref="RecordPlanning"/> decides. It finds the records in the watch cache, and decides only from new

@@ -1,16 +1,10 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Deletions;
 
-namespace GitOpsKafka.Controllers.Operations;
+namespace GitOpsKafka.Worker.Operations;
 
 /// <summary>
 /// Takes one step of an operation within a change, once its record is stored, approved and not canceled. The planner decides

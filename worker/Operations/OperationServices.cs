@@ -1,7 +1,4 @@
-using GitOpsKafka.Controllers.Scheduling;
-using Microsoft.Extensions.DependencyInjection;
-
-namespace GitOpsKafka.Controllers.Operations;
+namespace GitOpsKafka.Worker.Operations;
 
 /// <summary>Registers the services that keep the records of operations.</summary>
 internal static class OperationServices

@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Controllers.Operations;
+namespace GitOpsKafka.Worker.Operations;
 
 /// <summary>
 /// The last known record of an operation, and its transitions. Each transition is durable when it returns, and fails

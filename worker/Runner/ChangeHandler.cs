@@ -1,11 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner;
 
 /// <summary>
 /// Applies one requested change and reports its outcome. It observes the live state first, so it can be interrupted and

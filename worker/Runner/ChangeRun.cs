@@ -1,13 +1,8 @@
-using GitOpsKafka.Adapters.Kafka.Moving;
-using GitOpsKafka.Controllers.Migrations;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Clients.Kafka.Moving;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Worker.Migrations;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner;
 
 /// <summary>The state of one attempt to apply a resource. Not thread-safe; held only in memory.</summary>
 internal class ChangeRun(RunContext context, DesiredResource desired) : Run(context)

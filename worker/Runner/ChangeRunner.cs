@@ -1,15 +1,9 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Approvals;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Worker.Approvals;
+using GitOpsKafka.Worker.Deletions;
+using GitOpsKafka.Worker.Writes;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner;
 
 /// <summary>
 /// Runs the steps of a change until it has an outcome. This is the only loop that retries within a change. It

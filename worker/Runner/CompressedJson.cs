@@ -1,7 +1,6 @@
 using System.IO.Compression;
-using System.Text.Json;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner;
 
 /// <summary>
 /// Converts state for a ConfigMap to JSON that is compressed with gzip and encoded with Base64. Pure.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner;
 
 /// <summary>The namespace in which GitOpsKafka is installed.</summary>
 internal sealed record InstallationNamespace(string Name);

@@ -1,6 +1,4 @@
-using Microsoft.Extensions.Hosting;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner;
 
 /// <summary>
 /// Fails the startup if a kind has no controller. Otherwise its first change would be redelivered forever.

@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner;
 
 /// <summary>The registered controllers by kind. Thread-safe.</summary>
 internal sealed class KindControllers
@@ -32,7 +31,7 @@ internal sealed class KindControllers
         _byKind.GetValueOrDefault(kind)
         ?? throw new InvalidOperationException(
             $"kind {kind} has no controller; implement {nameof(IKindController)} for it, register it in its module, "
-                + "and list the module in controllers/ControllerModules.cs"
+                + "and list the module in worker/ControllerModules.cs"
         );
 
     /// <exception cref="InvalidOperationException">A registered kind has no controller.</exception>

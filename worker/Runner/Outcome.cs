@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner;
 
 /// <summary>The outcome of a change, which is the result of its last step. A closed hierarchy. Immutable.</summary>
 internal abstract record Outcome : StepResult

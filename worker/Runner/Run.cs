@@ -1,8 +1,6 @@
-using GitOpsKafka.Controllers.Sla;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Worker.Sla;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner;
 
 /// <summary>
 /// The state of one attempt to apply or delete a resource, from its start to its outcome. Not thread-safe; held only in

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Events;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner;
 
 /// <summary>What the runner provides to every run.</summary>
 /// <param name="Dependency">The wait for the servers of the resource's parent.</param>

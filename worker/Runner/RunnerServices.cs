@@ -1,17 +1,14 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.LogLevels;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Controllers.Sla;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Sla;
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Sla;
+using GitOpsKafka.Worker.Deletions;
+using GitOpsKafka.Worker.LogLevels;
+using GitOpsKafka.Worker.Operations;
+using GitOpsKafka.Worker.Sla;
+using GitOpsKafka.Worker.Writes;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner;
 
 /// <summary>Registers the runner, and the controllers that modules add to it.</summary>
 internal static class RunnerServices

@@ -1,12 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Worker.Deletions;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner;
 
 /// <summary>
 /// Removes the user or connector of a terminating resource from its cluster, and then removes the finalizer.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner;
 
 /// <summary>
 /// The result of one step of an <see cref="IKindController"/>: either the <see cref="Outcome"/> of the change, or the

@@ -1,8 +1,4 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner;
 
 /// <summary>
 /// Tracks what this worker is doing for each resource, for the status. No effect depends on it, and it is held only in

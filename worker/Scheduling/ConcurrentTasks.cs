@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Controllers.Scheduling;
+namespace GitOpsKafka.Worker.Scheduling;
 
 /// <summary>
 /// Runs tasks that their owner does not wait for individually. Disposal cancels the tasks and waits until they have

@@ -1,8 +1,6 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 
-namespace GitOpsKafka.Controllers.Scheduling;
+namespace GitOpsKafka.Worker.Scheduling;
 
 /// <summary>
 /// Finds the cached resources that reference a parent, at a cost that does not depend on the other parents.

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Controllers.Scheduling;
+namespace GitOpsKafka.Worker.Scheduling;
 
 internal static partial class Log
 {

@@ -1,8 +1,6 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 
-namespace GitOpsKafka.Controllers.Scheduling;
+namespace GitOpsKafka.Worker.Scheduling;
 
 /// <summary>
 /// Decides when one loop reconciles or releases each object. Only <see cref="RunAsync"/> touches its state, and other

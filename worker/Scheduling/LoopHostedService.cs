@@ -1,7 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
-using Microsoft.Extensions.Hosting;
-
-namespace GitOpsKafka.Controllers.Scheduling;
+namespace GitOpsKafka.Worker.Scheduling;
 
 /// <summary>Runs a loop for the lifetime of the host.</summary>
 internal sealed class LoopHostedService<TLoop>(TLoop loop, WorkQueue queue, LoopSupervisor supervisor)

@@ -1,7 +1,6 @@
-using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 
-namespace GitOpsKafka.Controllers.Scheduling;
+namespace GitOpsKafka.Worker.Scheduling;
 
 /// <summary>Measures one loop for the <see cref="WorkQueueMetrics"/>. Thread-safe.</summary>
 internal sealed class LoopMeter(string name, Histogram<double> waits, Histogram<double> work, TimeProvider time)

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Controllers.Scheduling;
+namespace GitOpsKafka.Worker.Scheduling;
 
 /// <summary>Specifies when to reconcile an object again. A trigger can make that earlier. Immutable.</summary>
 internal sealed record LoopResult

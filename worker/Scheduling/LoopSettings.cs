@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Controllers.Scheduling;
+namespace GitOpsKafka.Worker.Scheduling;
 
 /// <summary>States for which objects a <see cref="ControlLoop"/> runs, and when. Immutable.</summary>
 /// <param name="Activity">The words between "Failed to" and an object in the log, such as <c>tear down</c>.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Controllers.Scheduling;
+namespace GitOpsKafka.Worker.Scheduling;
 
 /// <summary>The changes of a parent that count as a change of each resource that references it.</summary>
 internal enum ParentTrigger

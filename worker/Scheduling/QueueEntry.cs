@@ -1,7 +1,6 @@
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Controllers.Scheduling;
+namespace GitOpsKafka.Worker.Scheduling;
 
 /// <summary>The scheduling state of one selected object. Only its dispatcher uses it.</summary>
 internal sealed class QueueEntry(KubeObject live)

@@ -1,8 +1,6 @@
-using GitOpsKafka.Adapters.Hosting;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace GitOpsKafka.Controllers.Scheduling;
+namespace GitOpsKafka.Worker.Scheduling;
 
 /// <summary>Registers control loops, and the queue that runs them.</summary>
 internal static class SchedulingServices

@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Controllers.Scheduling;
+namespace GitOpsKafka.Worker.Scheduling;
 
 /// <summary>An object that a loop reconciles, from its selection until its release. Not thread-safe.</summary>
 internal sealed class WorkItem(KubeObject live)

@@ -1,7 +1,6 @@
-using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 
-namespace GitOpsKafka.Controllers.Scheduling;
+namespace GitOpsKafka.Worker.Scheduling;
 
 /// <summary>Exports the work queue metrics of controller-runtime. The only label names the loop. Thread-safe.</summary>
 internal sealed class WorkQueueMetrics

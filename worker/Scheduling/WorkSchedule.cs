@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Controllers.Scheduling;
+namespace GitOpsKafka.Worker.Scheduling;
 
 /// <summary>
 /// Orders the entries of one loop by the time at which they are due, and applies the limits of concurrency. It contains

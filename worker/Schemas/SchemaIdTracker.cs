@@ -1,15 +1,8 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Observers.Schemas;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Clients.Observers.Schemas;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Controllers.Schemas;
+namespace GitOpsKafka.Worker.Schemas;
 
 /// <summary>Records schema IDs in the statuses of Schemas, and checks them before a change. Thread-safe.</summary>
 internal sealed class SchemaIdTracker(

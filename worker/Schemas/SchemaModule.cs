@@ -1,9 +1,6 @@
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Worker.Deletions;
 
-namespace GitOpsKafka.Controllers.Schemas;
+namespace GitOpsKafka.Worker.Schemas;
 
 /// <summary>Registers the services that reconcile Schemas.</summary>
 internal static class SchemaModule

@@ -1,21 +1,11 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Health;
-using GitOpsKafka.Controllers.ExternalClusters;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Observers.Schemas;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Clients.Observers.Schemas;
+using GitOpsKafka.Core.Kinds.ExternalServices;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Schemas;
+using GitOpsKafka.Worker.Clusters.Health;
+using GitOpsKafka.Worker.ExternalClusters;
 
-namespace GitOpsKafka.Controllers.Schemas;
+namespace GitOpsKafka.Worker.Schemas;
 
 /// <summary>
 /// Keeps the Ready condition of registered Schemas true to their registry between changes. It reports a registry that

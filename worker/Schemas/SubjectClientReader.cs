@@ -1,11 +1,8 @@
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Topics;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Schemas;
+using GitOpsKafka.Worker.Deletions;
+using GitOpsKafka.Worker.Topics;
 
-namespace GitOpsKafka.Controllers.Schemas;
+namespace GitOpsKafka.Worker.Schemas;
 
 /// <summary>
 /// Describes the clients of the topic that a subject is named after, because a registry does not report its own.

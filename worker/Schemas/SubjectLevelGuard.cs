@@ -1,13 +1,9 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Observers;
-using GitOpsKafka.Observers.Schemas;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Observers;
+using GitOpsKafka.Clients.Observers.Schemas;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Controllers.Schemas;
+namespace GitOpsKafka.Worker.Schemas;
 
 /// <summary>
 /// Keeps the compatibility level of a subject if its new schema cannot be registered. A registry validates a schema

@@ -1,12 +1,5 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Migrations;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Core.Kinds.Sources;
+using GitOpsKafka.Worker.Migrations;
 
 namespace GitOpsKafka.Worker.Setup;
 

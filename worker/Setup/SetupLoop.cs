@@ -1,7 +1,3 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Options;
-
 namespace GitOpsKafka.Worker.Setup;
 
 /// <summary>

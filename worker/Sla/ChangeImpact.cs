@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Sla;
 
-namespace GitOpsKafka.Controllers.Sla;
+namespace GitOpsKafka.Worker.Sla;
 
 /// <summary>What a run adds to the client figures of its outcome. Not thread-safe; held only in memory.</summary>
 internal sealed class ChangeImpact

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Sla;
 
-namespace GitOpsKafka.Controllers.Sla;
+namespace GitOpsKafka.Worker.Sla;
 
 /// <summary>
 /// The probe results of one cluster in this process: the history, the part of it that is not stored yet, and the recent

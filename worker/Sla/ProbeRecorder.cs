@@ -1,8 +1,6 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Sla;
 
-namespace GitOpsKafka.Controllers.Sla;
+namespace GitOpsKafka.Worker.Sla;
 
 /// <summary>Holds the probe results of the clusters that this worker measures. Thread-safe.</summary>
 internal sealed class ProbeRecorder(TimeProvider time) : IProbeSink

@@ -1,8 +1,6 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Sources;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Core.Kinds.Sources;
 
-namespace GitOpsKafka.Controllers.Sources;
+namespace GitOpsKafka.Worker.Sources;
 
 /// <summary>Registers the services that reconcile GitSources.</summary>
 internal static class SourceModule

@@ -1,11 +1,6 @@
-using System.Globalization;
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Topics.Policies;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Topics.Policies;
 
-namespace GitOpsKafka.Controllers.Topics;
+namespace GitOpsKafka.Worker.Topics;
 
 /// <summary>
 /// The ConfigMap with which the workers take turns to reserve storage in one cluster. It names the holder, and has the

@@ -1,6 +1,4 @@
-using GitOpsKafka.Controllers.Runner;
-
-namespace GitOpsKafka.Controllers.Topics;
+namespace GitOpsKafka.Worker.Topics;
 
 /// <summary>Lets a backup finish its work on a topic before the topic is deleted.</summary>
 internal interface ITopicDeletionGuard

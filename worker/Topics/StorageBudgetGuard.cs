@@ -1,16 +1,9 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Topics.Policies;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Topics.Policies;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Controllers.Topics;
+namespace GitOpsKafka.Worker.Topics;
 
 /// <summary>
 /// Applies the resource of a topic that has a storage budget. It adds up the other topics and writes this one while it

@@ -1,17 +1,9 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Approvals;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Worker.Approvals;
 
-namespace GitOpsKafka.Controllers.Topics;
+namespace GitOpsKafka.Worker.Topics;
 
 /// <summary>Asks Kafka what a topic or a cluster stores, and who reads it. Thread-safe.</summary>
 internal sealed class StoredRecords(IKafkaAdminProvider kafka, TopicClientReader clients) : ILossReader

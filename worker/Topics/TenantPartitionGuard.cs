@@ -1,10 +1,7 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Controllers.Topics;
+namespace GitOpsKafka.Worker.Topics;
 
 /// <summary>
 /// Checks <see cref="TenantPartitions"/> before a tenant's topic is created or grows. It lists all topics of the

@@ -1,14 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Controllers.Topics;
+namespace GitOpsKafka.Worker.Topics;
 
 /// <summary>Reconciles a KafkaTopic. It applies the resource and then creates or alters the topic in Kafka.</summary>
 internal sealed class TopicController(

@@ -1,19 +1,11 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Approvals;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.EventClusters;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Worker.Approvals;
 
-namespace GitOpsKafka.Controllers.Topics;
+namespace GitOpsKafka.Worker.Topics;
 
 /// <summary>
 /// Requires an approval to continue without a topic that Kafka has lost, for a setting that deletes records which the

@@ -1,10 +1,7 @@
-using GitOpsKafka.Controllers.Approvals;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Worker.Approvals;
+using GitOpsKafka.Worker.Deletions;
 
-namespace GitOpsKafka.Controllers.Topics;
+namespace GitOpsKafka.Worker.Topics;
 
 /// <summary>Registers the services that reconcile KafkaTopics.</summary>
 internal static class TopicModule

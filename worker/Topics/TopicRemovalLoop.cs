@@ -1,11 +1,6 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Controllers.Topics;
+namespace GitOpsKafka.Worker.Topics;
 
 /// <summary>
 /// Removes the finalizer of a terminating KafkaTopic that has no topic to delete, so that its namespace can be deleted

@@ -1,18 +1,12 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Kafka.Moving;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Clients.Kafka.Moving;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Controllers.Topics;
+namespace GitOpsKafka.Worker.Topics;
 
 /// <summary>
 /// Changes the replication factor of a topic, one step per call. It takes turns with other reassignments in the same

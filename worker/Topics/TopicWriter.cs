@@ -1,17 +1,10 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Observers.Topics;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Clients.Observers.Topics;
+using GitOpsKafka.Core.Balancing.Moves;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Controllers.Topics;
+namespace GitOpsKafka.Worker.Topics;
 
 /// <summary>Applies the topic effects of a plan to Kafka. Thread-safe.</summary>
 internal sealed class TopicWriter(

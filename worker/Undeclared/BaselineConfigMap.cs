@@ -1,11 +1,6 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Undeclared;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Undeclared;
 
-namespace GitOpsKafka.Controllers.Undeclared;
+namespace GitOpsKafka.Worker.Undeclared;
 
 /// <summary>
 /// Reads and renders the ConfigMap with the baseline of an external server, and with the changes that are not

@@ -1,12 +1,6 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Undeclared;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Undeclared;
 
-namespace GitOpsKafka.Controllers.Undeclared;
+namespace GitOpsKafka.Worker.Undeclared;
 
 /// <summary>
 /// Stores the baseline of an external server and publishes its changes. The changes are saved together with the new

@@ -1,12 +1,8 @@
-using GitOpsKafka.Observers.Topics;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Undeclared;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Clients.Observers.Topics;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.Undeclared;
 
-namespace GitOpsKafka.Controllers.Undeclared;
+namespace GitOpsKafka.Worker.Undeclared;
 
 /// <summary>Reports the undeclared changes of topics, ACLs, passwords and quotas on external clusters.</summary>
 internal sealed class ClusterScanLoop(

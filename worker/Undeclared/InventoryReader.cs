@@ -1,8 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Undeclared;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Undeclared;
 
-namespace GitOpsKafka.Controllers.Undeclared;
+namespace GitOpsKafka.Worker.Undeclared;
 
 /// <summary>Reads the objects of an external server into an inventory.</summary>
 /// <param name="known">The topics from the baseline. A listing may hide some of them.</param>

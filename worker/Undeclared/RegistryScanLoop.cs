@@ -1,9 +1,6 @@
-using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Core.Kinds.ExternalServices;
 
-namespace GitOpsKafka.Controllers.Undeclared;
+namespace GitOpsKafka.Worker.Undeclared;
 
 /// <summary>Reports the subjects that are added to or removed from an external registry without a Schema.</summary>
 internal sealed class RegistryScanLoop(

@@ -1,11 +1,6 @@
-using GitOpsKafka.Controllers.ExternalClusters;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Servers;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Worker.ExternalClusters;
 
-namespace GitOpsKafka.Controllers.Undeclared;
+namespace GitOpsKafka.Worker.Undeclared;
 
 /// <summary>
 /// Scans each external server that this worker owns at the scan interval. The first scan starts as soon as the server

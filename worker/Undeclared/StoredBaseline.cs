@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Undeclared;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Kinds.Undeclared;
 
-namespace GitOpsKafka.Controllers.Undeclared;
+namespace GitOpsKafka.Worker.Undeclared;
 
 /// <summary>A baseline, with the ConfigMap from which it was read. Immutable.</summary>
 /// <param name="ConfigMap">Null if it does not exist.</param>

@@ -1,15 +1,8 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.ExternalClusters;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Undeclared;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Undeclared;
+using GitOpsKafka.Worker.ExternalClusters;
 
-namespace GitOpsKafka.Controllers.Undeclared;
+namespace GitOpsKafka.Worker.Undeclared;
 
 /// <summary>
 /// Scans an external server once, and reports the changes that no resource declares. It never writes to the server.

@@ -1,7 +1,4 @@
-using GitOpsKafka.Controllers.Scheduling;
-using Microsoft.Extensions.DependencyInjection;
-
-namespace GitOpsKafka.Controllers.Undeclared;
+namespace GitOpsKafka.Worker.Undeclared;
 
 /// <summary>Registers the scans of external servers for changes that no resource declares.</summary>
 internal static class UndeclaredModule

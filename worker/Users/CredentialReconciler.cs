@@ -1,18 +1,13 @@
 using System.Net;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Users.Rotations;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rendering;
-using GitOpsKafka.Platform.Kinds.Users.Rotations;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Logins;
+using GitOpsKafka.Core.Kinds.Users.Rendering;
+using GitOpsKafka.Core.Kinds.Users.Rotations;
+using GitOpsKafka.Worker.Users.Rotations;
+using GitOpsKafka.Worker.Writes;
 
-namespace GitOpsKafka.Controllers.Users;
+namespace GitOpsKafka.Worker.Users;
 
 /// <summary>
 /// Reconciles the Secrets of users. It keeps an existing credential unless a rotation was requested or a certificate is

@@ -1,10 +1,8 @@
-using GitOpsKafka.Controllers.Approvals;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Logins;
+using GitOpsKafka.Worker.Approvals;
 
-namespace GitOpsKafka.Controllers.Users;
+namespace GitOpsKafka.Worker.Users;
 
 /// <summary>
 /// Keeps a manifest with another authentication type from being applied without an approval. The access that it removes

@@ -1,13 +1,9 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Clusters.Security;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Worker.Clusters.Security;
 
-namespace GitOpsKafka.Controllers.Users;
+namespace GitOpsKafka.Worker.Users;
 
 /// <summary>Reads the users of a cluster from the watch cache. Thread-safe.</summary>
 internal sealed class DeclaredUsers(WatchCaches caches) : IDeclaredUsers

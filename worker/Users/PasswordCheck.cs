@@ -1,6 +1,4 @@
-using GitOpsKafka.Controllers.Runner;
-
-namespace GitOpsKafka.Controllers.Users;
+namespace GitOpsKafka.Worker.Users;
 
 /// <summary>What a change may do with the password that it found in the user's Secret. Immutable.</summary>
 /// <param name="MaySet">Whether the password may be written to Kafka.</param>

@@ -1,11 +1,8 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Logins;
+using GitOpsKafka.Core.Kinds.Users.Rendering;
 
-namespace GitOpsKafka.Controllers.Users;
+namespace GitOpsKafka.Worker.Users;
 
 /// <summary>
 /// Finds the credential that a renamed or moved KafkaUser inherits, so that its clients keep their access. Thread-safe.

@@ -1,9 +1,6 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Users.Logins;
 
-namespace GitOpsKafka.Controllers.Users;
+namespace GitOpsKafka.Worker.Users;
 
 /// <summary>
 /// Records the inputs from which this worker last wrote or checked each user's Secret, so that the Secret is not

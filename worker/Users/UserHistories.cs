@@ -1,17 +1,12 @@
 using System.Net;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rotations;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Logins;
+using GitOpsKafka.Core.Kinds.Users.Rotations;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Users;
+namespace GitOpsKafka.Worker.Users;
 
 /// <summary>
 /// Stores the <see cref="UserHistory"/> of each principal in a KafkaOperation. Every method takes the user under its

@@ -1,11 +1,8 @@
-using GitOpsKafka.Controllers.Clusters.Rolling;
-using GitOpsKafka.Controllers.Clusters.Security;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Controllers.Users.Rotations;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Worker.Clusters.Rolling;
+using GitOpsKafka.Worker.Clusters.Security;
+using GitOpsKafka.Worker.Users.Rotations;
 
-namespace GitOpsKafka.Controllers.Users;
+namespace GitOpsKafka.Worker.Users;
 
 /// <summary>Registers the services that reconcile KafkaUsers.</summary>
 internal static class UserModule

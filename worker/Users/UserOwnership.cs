@@ -1,13 +1,7 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Rendering;
 
-namespace GitOpsKafka.Controllers.Users;
+namespace GitOpsKafka.Worker.Users;
 
 /// <summary>
 /// Decides whether a principal of a KafkaCluster belongs to its resource. It does once the status has its name, and

@@ -1,16 +1,10 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Users.Rotations;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rotations;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Logins;
+using GitOpsKafka.Core.Kinds.Users.Rotations;
+using GitOpsKafka.Worker.Users.Rotations;
 
-namespace GitOpsKafka.Controllers.Users;
+namespace GitOpsKafka.Worker.Users;
 
 /// <summary>Reads what the plan of one user needs from Kafka and from its records. Thread-safe.</summary>
 internal sealed class UserReader(IKafkaAdminProvider kafka, PolicyReader policies, RotationRecords rotations)

@@ -1,9 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Users;
+namespace GitOpsKafka.Worker.Users;
 
 /// <summary>The state of one attempt to apply a KafkaUser. Not thread-safe; held only in memory.</summary>
 internal sealed class UserRun(RunContext context, DesiredResource desired) : ChangeRun(context, desired)

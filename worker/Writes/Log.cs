@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Controllers.Writes;
+namespace GitOpsKafka.Worker.Writes;
 
 internal static partial class Log
 {

@@ -1,7 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Controllers.Writes;
+namespace GitOpsKafka.Worker.Writes;
 
 /// <summary>
 /// What a loop does in the current asynchronous flow, for the audit log. Unlike a <see cref="WriteScope"/>, it permits

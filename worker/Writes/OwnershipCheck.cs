@@ -1,14 +1,9 @@
-using System.Collections.Immutable;
 using System.Net;
-using GitOpsKafka.Adapters.AuditCheckpoints;
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.AuditCheckpoints;
+using GitOpsKafka.Clients.Leases;
+using GitOpsKafka.Core.EventClusters;
 
-namespace GitOpsKafka.Controllers.Writes;
+namespace GitOpsKafka.Worker.Writes;
 
 /// <summary>
 /// Reads the object that a write would affect, and rejects the write if the object is one of the

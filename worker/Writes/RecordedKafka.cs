@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Controllers.Writes;
+namespace GitOpsKafka.Worker.Writes;
 
 /// <summary>Passes every write to Kafka through the <see cref="WriteRecorder"/>. Thread-safe.</summary>
 internal sealed class RecordedKafka(IKafkaAdminProvider inner, WriteRecorder recorder) : IKafkaAdminProvider

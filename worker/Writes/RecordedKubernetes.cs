@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Controllers.Writes;
+namespace GitOpsKafka.Worker.Writes;
 
 /// <summary>Passes the writes of a loop to Kubernetes through the <see cref="WriteRecorder"/>. Thread-safe.</summary>
 /// <param name="recorder">It is resolved late, because the publisher of the events reads Kubernetes.</param>

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Controllers.Writes;
+namespace GitOpsKafka.Worker.Writes;
 
 /// <summary>One request that modifies Kafka, Kafka Connect or Kubernetes. Immutable.</summary>
 /// <param name="Server">The resource of the server.</param>

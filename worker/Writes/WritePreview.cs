@@ -1,11 +1,6 @@
-using GitOpsKafka.Observers;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Observers;
 
-namespace GitOpsKafka.Controllers.Writes;
+namespace GitOpsKafka.Worker.Writes;
 
 /// <summary>Predicts the worker's checks of the generated objects in a plan. It only reads. Thread-safe.</summary>
 /// <param name="onUnchecked">Receives a sentence for each check that the plan cannot make.</param>

@@ -1,9 +1,6 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Controllers.Writes;
+namespace GitOpsKafka.Worker.Writes;
 
 /// <summary>
 /// States on whose behalf the current asynchronous flow writes. It is ambient, because changes and loops share the

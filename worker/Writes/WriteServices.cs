@@ -1,8 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.DependencyInjection;
-
-namespace GitOpsKafka.Controllers.Writes;
+namespace GitOpsKafka.Worker.Writes;
 
 /// <summary>Registers the recording of writes and the ownership check.</summary>
 internal static class WriteServices

@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 
-namespace GitOpsKafka.Backup.Capture;
+namespace GitOpsKafka.Backup.Capture.Monitoring;
 
 /// <summary>The counters of a backup pod. Thread-safe.</summary>
 internal sealed class CaptureMetrics

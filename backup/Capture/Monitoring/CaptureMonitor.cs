@@ -1,10 +1,9 @@
-using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Capture.Offsets;
 using GitOpsKafka.Backup.Repair;
 using GitOpsKafka.Backup.Retention;
-using GitOpsKafka.Platform.BackupProtocol;
 using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Backup.Capture;
+namespace GitOpsKafka.Backup.Capture.Monitoring;
 
 /// <summary>
 /// Turns what happens in a backup into its status, its log and its counters. The methods about rounds have one caller.

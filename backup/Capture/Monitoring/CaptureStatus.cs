@@ -1,7 +1,6 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Backup.Capture.Offsets;
 
-namespace GitOpsKafka.Backup.Capture;
+namespace GitOpsKafka.Backup.Capture.Monitoring;
 
 /// <summary>The state of a backup, from which its report and its gauges are derived. Immutable.</summary>
 internal sealed record CaptureStatus

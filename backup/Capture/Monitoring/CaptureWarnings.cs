@@ -1,8 +1,4 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Backup.Capture;
+namespace GitOpsKafka.Backup.Capture.Monitoring;
 
 /// <summary>The texts of the problems that a backup reports. Pure.</summary>
 internal static class CaptureWarnings

@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Backup.Capture;
+namespace GitOpsKafka.Backup.Capture.Monitoring;
 
 /// <summary>
 /// Finds the partitions whose last stable offset stands still below the high watermark. An open transaction then keeps

@@ -1,7 +1,4 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Backup.Capture;
+namespace GitOpsKafka.Backup.Capture.Offsets;
 
 /// <summary>
 /// Keeps group offsets out of a checkpoint until it has the records that their consumers wrote. Kafka does not say

@@ -1,12 +1,11 @@
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Groups;
+using GitOpsKafka.Clients.Kafka.Records;
 
-namespace GitOpsKafka.Backup.Capture;
+namespace GitOpsKafka.Backup.Capture.Offsets;
 
 /// <summary>Reads the offsets and the configuration of the selected groups of all types. Thread-safe.</summary>
 internal sealed class GroupReader(ClusterClient client, BackupSettings settings, TimeProvider time)

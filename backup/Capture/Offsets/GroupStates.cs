@@ -1,7 +1,6 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Backup.Capture;
+namespace GitOpsKafka.Backup.Capture.Offsets;
 
 /// <summary>
 /// Derives the groups of a checkpoint from a cut. An offset that is temporarily unknown keeps its last value. The

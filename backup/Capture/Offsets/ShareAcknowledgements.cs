@@ -1,11 +1,9 @@
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol.Groups;
+using GitOpsKafka.Clients.Kafka.Records;
 
-namespace GitOpsKafka.Backup.Capture;
+namespace GitOpsKafka.Backup.Capture.Offsets;
 
 /// <summary>
 /// Moves the start offsets of share groups past their last acknowledgements. Kafka stores each acknowledgement with the

@@ -1,8 +1,4 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Backup.Capture;
+namespace GitOpsKafka.Backup.Capture.Offsets;
 
 /// <summary>Describes the groups that Kafka does not let a backup read. Pure.</summary>
 internal static class SkippedGroups

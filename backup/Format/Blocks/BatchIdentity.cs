@@ -1,6 +1,6 @@
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Blocks;
 
 /// <summary>The header fields by which a backup recognizes a record batch in Kafka. Immutable.</summary>
 /// <param name="Offset">The base offset.</param>

@@ -1,8 +1,8 @@
 using System.Buffers;
 using GitOpsKafka.Backup.Kafka.Codecs;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Blocks;
 
 /// <summary>
 /// Collects the records of one partition for <see cref="PackWriter.AddAsync"/>, which empties it for reuse. It does not

@@ -1,8 +1,7 @@
 using System.Buffers;
 using System.Security.Cryptography;
-using System.Text;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Blocks;
 
 /// <summary>Encodes the entries in the index of a pack and in the sections of a catalog.</summary>
 internal static class BlockEntries

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Blocks;
 
 /// <summary>Describes a block, which has at least one record, and locates it in its pack. Immutable.</summary>
 internal sealed record BlockEntry

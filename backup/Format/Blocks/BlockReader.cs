@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Blocks;
 
 /// <summary>Downloads, verifies and decodes blocks. The caller disposes each block. Thread-safe.</summary>
 internal sealed class BlockReader(BackupRepository repository)

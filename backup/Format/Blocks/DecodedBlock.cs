@@ -1,7 +1,7 @@
 using GitOpsKafka.Backup.Kafka.Codecs;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Blocks;
 
 /// <summary>
 /// The verified records of a block, for use with <c>foreach</c>. Dispose it to return its buffer to the pool. Not

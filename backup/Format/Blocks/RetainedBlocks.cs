@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Blocks;
 
 /// <summary>Decides which blocks a <see cref="Horizon"/> retains. Readers and retention share it. Immutable.</summary>
 internal sealed class RetainedBlocks(Horizon horizon)

@@ -1,6 +1,6 @@
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Blocks;
 
 /// <summary>A compressed batch in a <see cref="DecodedBlock"/>. It is valid until that block is disposed.</summary>
 /// <param name="bytes">The batch with its header, as Kafka stored it.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Blocks;
 
 /// <summary>A record in a <see cref="DecodedBlock"/>. Its spans are valid until the next record is read.</summary>
 internal readonly ref struct StoredRecord

@@ -1,6 +1,6 @@
 using System.Buffers;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Catalogs;
 
 /// <summary>Folds consecutive checkpoints and the indexes of their packs into one catalog. Not thread-safe.</summary>
 internal sealed class CatalogBuilder(BackupRepository repository)

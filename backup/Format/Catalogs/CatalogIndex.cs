@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Catalogs;
 
 /// <summary>The document at the end of a catalog, which folds consecutive checkpoints. Immutable.</summary>
 /// <param name="Packs">The packs of all its checkpoints, in order.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Catalogs;
 
 /// <summary>
 /// Follows the blocks of one history, and derives what is lost where an index is unreadable: all offsets between the

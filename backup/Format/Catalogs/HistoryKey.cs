@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Catalogs;
 
 /// <summary>Identifies a history: a copy of one partition in which offsets only ascend. Immutable.</summary>
 /// <param name="Generation">See <see cref="PartitionState.Generation"/>.</param>

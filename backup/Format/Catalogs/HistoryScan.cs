@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Catalogs;
 
 /// <summary>Lists the blocks of histories from the indexes that can be read. Use it once. Not thread-safe.</summary>
 /// <param name="sequence">The checkpoint at which the histories end.</param>

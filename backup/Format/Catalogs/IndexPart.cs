@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Catalogs;
 
 /// <summary>Consecutive index entries of a segment, or the place where some are unreadable. Immutable.</summary>
 /// <param name="Damage">Null if the entries were read.</param>

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using GitOpsKafka.Backup.Storage;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Catalogs;
 
 /// <summary>The checkpoints and catalogs that a backup had when it was listed. Thread-safe.</summary>
 internal sealed class Timeline

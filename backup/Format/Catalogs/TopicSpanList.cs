@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Catalogs;
 
 /// <summary>Joins the adjacent spans of each topic. Spans must be added oldest first. Not thread-safe.</summary>
 internal sealed class TopicSpanList

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Checkpoints;
 
 /// <summary>An ACL with the codes of Kafka's protocol, which can also hold newer types. Immutable.</summary>
 internal sealed record AclState(

@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.BackupProtocol;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Checkpoints;
 
 /// <summary>
 /// One cut through a cluster: how far each partition is copied, and the metadata at that time. It is the only progress

@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.BackupProtocol;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Checkpoints;
 
 /// <summary>What a listing shows of a <see cref="Checkpoint"/>. Immutable.</summary>
 internal sealed record CheckpointInfo

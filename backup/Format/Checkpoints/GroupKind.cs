@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Checkpoints;
 
 /// <summary>How Kafka stores the position of a group.</summary>
 internal enum GroupKind

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Checkpoints;
 
 /// <summary>The offsets and the configuration of a group at a checkpoint. Immutable.</summary>
 internal sealed record GroupState(string Name, IReadOnlyList<GroupOffset> Offsets)

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Checkpoints;
 
 /// <summary>
 /// Says that a checkpoint has earlier group offsets than Kafka had, because it may lack records that the consumers

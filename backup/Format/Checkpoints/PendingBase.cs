@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Checkpoints;
 
 /// <summary>
 /// An unfinished copy of a compacted partition. When it has caught up, its generation becomes that of the partition.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Checkpoints;
 
 /// <summary>Group offsets that become safe to restore when the copy reaches some high watermarks. Immutable.</summary>
 /// <param name="Watermarks">The high watermarks that were read after the offsets, and are not reached yet.</param>

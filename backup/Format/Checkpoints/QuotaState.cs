@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Checkpoints;
 
 /// <summary>The quotas of one entity. Immutable.</summary>
 /// <param name="Entity">Maps <c>user</c>, <c>client-id</c> or <c>ip</c> to a name, or to null for the default.</param>

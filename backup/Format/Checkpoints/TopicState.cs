@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Checkpoints;
 
 /// <summary>A topic at a checkpoint. Immutable.</summary>
 internal sealed record TopicState

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Packs;
 
 /// <summary>The last bytes of a pack or a catalog: the length of the index before them, and a magic number.</summary>
 internal static class Footer

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Security.Cryptography;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Packs;
 
 /// <summary>Builds one pack in memory, and can then be reused for another. Not thread-safe.</summary>
 /// <param name="targetLength">The size at which a pack is full.</param>

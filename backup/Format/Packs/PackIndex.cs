@@ -1,6 +1,6 @@
 using GitOpsKafka.Backup.Storage;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Packs;
 
 /// <summary>Reads the index of a pack.</summary>
 internal static class PackIndex

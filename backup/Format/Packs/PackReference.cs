@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Packs;
 
 /// <summary>Identifies a stored pack and, through the hash of its index, all its contents. Immutable.</summary>
 internal sealed record PackReference

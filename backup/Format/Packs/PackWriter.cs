@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.BackupProtocol;
-
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Packs;
 
 /// <summary>
 /// Writes the packs of one round. It holds one pack for each <see cref="RetentionClass"/> in use, and one that uploads

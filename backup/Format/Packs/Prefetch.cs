@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Packs;
 
 /// <summary>Hides the latency of a store by running a bounded number of reads ahead of their consumer.</summary>
 internal static class Prefetch

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using GitOpsKafka.Backup.Storage;
 
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Packs;
 
 /// <summary>
 /// Consecutive checkpoints with their packs, as a catalog or a single checkpoint describes them. It is the unit in

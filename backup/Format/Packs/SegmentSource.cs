@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Format;
+namespace GitOpsKafka.Backup.Format.Packs;
 
 /// <summary>Names the object that describes the checkpoints from First to Last inclusive. Immutable.</summary>
 /// <param name="IsCatalog">If false, the source is one checkpoint, or a series of missing ones.</param>

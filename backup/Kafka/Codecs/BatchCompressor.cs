@@ -1,6 +1,5 @@
 using System.IO.Compression;
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 using K4os.Compression.LZ4;
 using K4os.Compression.LZ4.Streams;
 using Snappier;

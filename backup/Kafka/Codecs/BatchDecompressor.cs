@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.IO.Compression;
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 using K4os.Compression.LZ4.Streams;
 using Snappier;
 using ZstdSharp;

@@ -1,10 +1,9 @@
-using System.Globalization;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Configs;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
 using static GitOpsKafka.Backup.Restore.Expiration.CleanupSettings;
 
 namespace GitOpsKafka.Backup.Restore.Expiration;

@@ -1,6 +1,3 @@
-using System.Globalization;
-using GitOpsKafka.Backup.Format;
-
 namespace GitOpsKafka.Backup.Restore.Expiration;
 
 /// <summary>The configuration that determines which records of a topic Kafka deletes. Immutable.</summary>

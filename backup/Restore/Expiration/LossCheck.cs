@@ -1,8 +1,6 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore.Expiration;
 

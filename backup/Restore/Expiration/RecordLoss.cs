@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing;
 using static GitOpsKafka.Backup.Restore.Expiration.CleanupSettings;
 
 namespace GitOpsKafka.Backup.Restore.Expiration;

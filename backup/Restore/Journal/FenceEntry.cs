@@ -1,4 +1,4 @@
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Users;
 
 namespace GitOpsKafka.Backup.Restore.Journal;
 

@@ -1,6 +1,3 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup.Restore.Journal;
 
 /// <summary>Reads and writes the documents of one restore in the store. Thread-safe.</summary>

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 using GitOpsKafka.Backup.Restore.Losses;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore.Journal;
 

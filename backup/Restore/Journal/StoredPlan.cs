@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup.Restore.Journal;
 
 /// <summary>The decisions that a restore made before it changed anything, and that it keeps. Immutable.</summary>

@@ -1,4 +1,4 @@
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
 
 namespace GitOpsKafka.Backup.Restore.Journal;
 

@@ -1,6 +1,3 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup.Restore.Losses;
 
 /// <summary>Lets a restore use an earlier checkpoint in place of a lost one, and reports the cost. Pure.</summary>

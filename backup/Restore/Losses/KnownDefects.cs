@@ -1,7 +1,5 @@
 using GitOpsKafka.Backup.Comparison;
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Repair;
-using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Restore.Losses;
 

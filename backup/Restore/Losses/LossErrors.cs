@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup.Restore.Losses;
 
 /// <summary>Describes records that a damaged backup cannot provide. Pure.</summary>

@@ -1,4 +1,3 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
 

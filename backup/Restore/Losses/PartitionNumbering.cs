@@ -1,6 +1,3 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup.Restore.Losses;
 
 /// <summary>Numbers the restored records of a partition, without those of its known losses. Not thread-safe.</summary>

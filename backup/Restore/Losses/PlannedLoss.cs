@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup.Restore.Losses;
 
 /// <summary>A range that a restore omits, and its place in the restored partition. Immutable.</summary>

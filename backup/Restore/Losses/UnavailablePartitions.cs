@@ -1,6 +1,3 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
-
 namespace GitOpsKafka.Backup.Restore.Losses;
 
 /// <summary>Lists what a checkpoint may lack because the backup could not read a partition. Pure.</summary>

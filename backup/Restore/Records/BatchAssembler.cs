@@ -1,6 +1,5 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka.Codecs;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore.Records;
 

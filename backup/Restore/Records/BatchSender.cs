@@ -3,9 +3,8 @@ using System.Runtime.ExceptionServices;
 using System.Threading.Channels;
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Records;
-using BrokerView = GitOpsKafka.Contracts.BrokerView;
+using GitOpsKafka.Clients.Kafka.Records;
+using BrokerView = GitOpsKafka.Core.Contracts.BrokerView;
 
 namespace GitOpsKafka.Backup.Restore.Records;
 

@@ -1,5 +1,4 @@
-using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore.Records;
 

@@ -1,5 +1,5 @@
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore.Records;
 

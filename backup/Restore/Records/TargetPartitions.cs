@@ -1,6 +1,5 @@
-using System.Collections.Concurrent;
 using GitOpsKafka.Backup.Restore.Journal;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore.Records;
 

@@ -1,9 +1,7 @@
-using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Losses;
 using GitOpsKafka.Backup.Restore.Records;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore.Schemas;
 

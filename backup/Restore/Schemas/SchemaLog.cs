@@ -1,8 +1,4 @@
-using System.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore.Schemas;
 

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Standalone.Demo.Api;
+namespace GitOpsKafka.Cli.Demo.Api;
 
 /// <summary>A parsed Kubernetes API path: a resource type with an optional namespace and name. Immutable.</summary>
 internal sealed record DemoApiPath(ResourceType Type, string? Namespace, string? Name)

@@ -1,16 +1,12 @@
 using System.Net;
-using System.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Standalone.Demo.Remote;
-using GitOpsKafka.Standalone.Demo.Serving;
+using GitOpsKafka.Cli.Demo.Remote;
+using GitOpsKafka.Cli.Demo.Serving;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 
-namespace GitOpsKafka.Standalone.Demo.Api;
+namespace GitOpsKafka.Cli.Demo.Api;
 
 /// <summary>
 /// Serves the simulated Kubernetes API on the loopback interface, so that kubectl and the other commands can connect to

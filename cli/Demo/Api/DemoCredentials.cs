@@ -1,10 +1,9 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Standalone.Demo.Remote;
+using GitOpsKafka.Cli.Demo.Remote;
+using GitOpsKafka.Core.Certificates;
 
-namespace GitOpsKafka.Standalone.Demo.Api;
+namespace GitOpsKafka.Cli.Demo.Api;
 
 /// <summary>
 /// The certificate and the token of one demo. The token keeps web pages and the other users of this machine away from

@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Standalone.Demo.Api;
+namespace GitOpsKafka.Cli.Demo.Api;
 
 /// <summary>
 /// Builds the discovery documents of the demo's API server. Source:

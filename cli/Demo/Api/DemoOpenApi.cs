@@ -1,10 +1,7 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Standalone.Demo.Api;
+namespace GitOpsKafka.Cli.Demo.Api;
 
 /// <summary>
 /// Builds the OpenAPI documents that <c>kubectl apply</c> and <c>kubectl explain</c> read. kubectl leaves validation to

@@ -1,10 +1,7 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
 using Microsoft.AspNetCore.Http;
 
-namespace GitOpsKafka.Standalone.Demo.Api;
+namespace GitOpsKafka.Cli.Demo.Api;
 
 /// <summary>Responds to one get, list or watch request.</summary>
 internal sealed class DemoRead(SimulatedKubernetes kubernetes, TimeProvider time, HttpContext context, DemoApiPath path)

@@ -1,10 +1,7 @@
 using System.Text.Encodings.Web;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Ports;
 using Microsoft.AspNetCore.Http;
 
-namespace GitOpsKafka.Standalone.Demo.Api;
+namespace GitOpsKafka.Cli.Demo.Api;
 
 /// <summary>Writes the responses of the demo's API server.</summary>
 internal static class DemoResponses

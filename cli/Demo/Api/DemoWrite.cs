@@ -1,12 +1,9 @@
 using System.Net;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
 using Microsoft.AspNetCore.Http;
 
-namespace GitOpsKafka.Standalone.Demo.Api;
+namespace GitOpsKafka.Cli.Demo.Api;
 
 /// <summary>Performs one create, update, patch or delete request as an administrator.</summary>
 internal sealed class DemoWrite(SimulatedKubernetes kubernetes, HttpContext context, DemoApiPath path)

@@ -1,14 +1,12 @@
 using System.CommandLine;
 using System.Net;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
+using GitOpsKafka.Cli.Demo.Remote;
+using GitOpsKafka.Cli.Demo.Serving;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Standalone.Demo;
-using GitOpsKafka.Standalone.Demo.Remote;
-using GitOpsKafka.Standalone.Demo.Serving;
 
-namespace GitOpsKafka.Cli.Demo;
+namespace GitOpsKafka.Cli.Demo.Commands;
 
 /// <summary><c>gitopskafka demo</c> runs the whole product on a simulated platform or on a real cluster.</summary>
 internal sealed class DemoCommand(Command command, CliServices services) : ICommandAction

@@ -1,10 +1,7 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Audit;
 
-namespace GitOpsKafka.Cli.Demo;
+namespace GitOpsKafka.Cli.Demo.Commands;
 
 /// <summary>
 /// Describes events more briefly than <c>audit follow</c>, because the demo has already shown their effects in a plan.

@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Standalone.Demo;
 
-namespace GitOpsKafka.Cli.Demo;
+namespace GitOpsKafka.Cli.Demo.Commands;
 
 /// <summary>Runs the real <c>plan</c> command on the working tree of the demo, and prints its output.</summary>
 /// <param name="services">The services whose Kubernetes client connects to the cluster of the demo.</param>

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Events;
-
-namespace GitOpsKafka.Cli.Demo;
+namespace GitOpsKafka.Cli.Demo.Commands;
 
 /// <summary>
 /// Restores the order in which events were published. Kafka orders events only within a partition, but the demo has a

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Cli.Demo;
+namespace GitOpsKafka.Cli.Demo.Commands;
 
 /// <summary>Wraps text at spaces. Pure.</summary>
 internal static class LineWrapper

@@ -1,10 +1,9 @@
 using GitOpsKafka.Cli.Audit;
+using GitOpsKafka.Cli.Demo.Serving;
+using GitOpsKafka.Cli.Demo.Trial;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Standalone.Demo;
-using GitOpsKafka.Standalone.Demo.Serving;
-using GitOpsKafka.Standalone.Demo.Trial;
 
-namespace GitOpsKafka.Cli.Demo;
+namespace GitOpsKafka.Cli.Demo.Commands;
 
 /// <summary>Runs <c>demo --serve</c> on the embedded platform, until it is canceled.</summary>
 internal sealed class ServeHandler(CliServices services)

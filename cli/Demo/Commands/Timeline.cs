@@ -1,11 +1,9 @@
-using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus.Reading;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Audit;
-using GitOpsKafka.Standalone.Demo;
 
-namespace GitOpsKafka.Cli.Demo;
+namespace GitOpsKafka.Cli.Demo.Commands;
 
 /// <summary>
 /// Prints the messages of the demo, interleaved with the events of the audit log in the order of their

@@ -1,8 +1,7 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Standalone.Demo.Trial;
+using GitOpsKafka.Cli.Demo.Trial;
 
-namespace GitOpsKafka.Cli.Demo;
+namespace GitOpsKafka.Cli.Demo.Commands;
 
 /// <summary>The options of <c>demo</c> that select the user's repository. They match those of the reconciler.</summary>
 internal sealed class TrialOptions(Command command, CliServices services)

@@ -1,11 +1,10 @@
 using System.Security.Cryptography;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Connections;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Kinds.Sources;
 
-namespace GitOpsKafka.Standalone.Demo.Prerequisites;
+namespace GitOpsKafka.Cli.Demo.Prerequisites;
 
 /// <summary>Generates well-formed, random content for the Secrets that a resource references. Thread-safe.</summary>
 internal sealed class PlaceholderSecrets(TimeProvider time)

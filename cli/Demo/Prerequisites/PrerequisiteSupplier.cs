@@ -1,15 +1,11 @@
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Rendering;
 
-namespace GitOpsKafka.Standalone.Demo.Prerequisites;
+namespace GitOpsKafka.Cli.Demo.Prerequisites;
 
 /// <summary>
 /// Creates in a simulated cluster what manifests expect an administrator to provide: namespaces, Secrets,

@@ -1,7 +1,6 @@
 using System.Collections;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Standalone.Demo.Prerequisites;
+namespace GitOpsKafka.Cli.Demo.Prerequisites;
 
 /// <summary>Walks a typed spec, so that a new field that references a Secret needs no code in the demo. Pure.</summary>
 internal static class SpecValues

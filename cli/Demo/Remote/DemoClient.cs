@@ -1,13 +1,7 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes;
 using GitOpsKafka.Queries.Audit;
 
-namespace GitOpsKafka.Standalone.Demo.Remote;
+namespace GitOpsKafka.Cli.Demo.Remote;
 
 /// <summary>
 /// Connects a command that uses the demo's kubeconfig to the simulated servers. The real clients would connect to the

@@ -1,14 +1,10 @@
 using System.Reflection;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kafka;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka.Registries;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Standalone.Demo.Remote;
+namespace GitOpsKafka.Cli.Demo.Remote;
 
 /// <summary>
 /// One call of a command to a simulated Kafka cluster, registry or Connect cluster. Those servers have no wire

@@ -1,9 +1,6 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Standalone.Demo.Remote;
+namespace GitOpsKafka.Cli.Demo.Remote;
 
 /// <summary>Serializes the arguments and results of a <see cref="ServerCall"/>. Thread-safe.</summary>
 internal static class ServerCallJson

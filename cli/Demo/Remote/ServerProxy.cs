@@ -1,9 +1,7 @@
 using System.Reflection;
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Standalone.Demo.Remote;
+namespace GitOpsKafka.Cli.Demo.Remote;
 
 /// <summary>
 /// Implements a port by sending each call to the demo. The runtime derives a class from this one. Thread-safe.

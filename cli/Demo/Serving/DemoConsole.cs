@@ -1,8 +1,7 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Ui.Hosting;
 
-namespace GitOpsKafka.Standalone.Demo.Serving;
+namespace GitOpsKafka.Cli.Demo.Serving;
 
 /// <summary>Starts the web console of <c>demo --serve</c>. A token protects the user's manifests.</summary>
 internal static class DemoConsole

@@ -1,13 +1,10 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Simulation.Backups;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups;
 using GitOpsKafka.Reconciler.Sources;
-using GitOpsKafka.Simulation.Backups;
-using GitOpsKafka.Simulation.Kubernetes.Kinds;
 
-namespace GitOpsKafka.Standalone.Demo.Serving;
+namespace GitOpsKafka.Cli.Demo.Serving;
 
 /// <summary>Simulates the load balancers of a cloud, and the work of backup pods and restore pods.</summary>
 internal sealed class DemoInfrastructure(ServedPlatform platform)

@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Standalone.Demo.Serving;
+namespace GitOpsKafka.Cli.Demo.Serving;
 
 /// <summary>
 /// Supplies the prerequisites of each revision before the reconciler plans it, and keeps the result of the last read

@@ -1,14 +1,10 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using GitOpsKafka.Webhook.Admission;
 using GitOpsKafka.Webhook.Serving;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Standalone.Demo.Serving;
+namespace GitOpsKafka.Cli.Demo.Serving;
 
 /// <summary>Connects the real admission code to the simulated API server, without an HTTPS server.</summary>
 internal static class DemoWebhook

@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Sla;
 
-namespace GitOpsKafka.Standalone.Demo.Serving;
+namespace GitOpsKafka.Cli.Demo.Serving;
 
 /// <summary>
 /// Generates a month of probe results with two short outages, so that the demo has charts and a partly used error

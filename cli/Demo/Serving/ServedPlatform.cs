@@ -1,22 +1,16 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Demo.Prerequisites;
+using GitOpsKafka.Cli.Simulation.Backups;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Sources;
 using GitOpsKafka.Reconciler.Sources;
-using GitOpsKafka.Simulation.Backups;
-using GitOpsKafka.Standalone.Demo.Prerequisites;
 using GitOpsKafka.Webhook.Serving;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-namespace GitOpsKafka.Standalone.Demo.Serving;
+namespace GitOpsKafka.Cli.Demo.Serving;
 
 /// <summary>
 /// The embedded platform of <c>demo --serve</c>, to which a user can apply any manifest. It replaces every client of

@@ -1,10 +1,7 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries;
 using LibGit2Sharp;
 
-namespace GitOpsKafka.Standalone.Demo.Serving;
+namespace GitOpsKafka.Cli.Demo.Serving;
 
 /// <summary>
 /// Keeps <c>demo --serve</c> busy with a cycle of restarts, topic edits, drift, a blocked deletion and scaling.

@@ -1,9 +1,7 @@
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Demo.Api;
 using GitOpsKafka.Queries.History;
-using GitOpsKafka.Standalone.Demo.Api;
-using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Standalone.Demo.Serving;
+namespace GitOpsKafka.Cli.Demo.Serving;
 
 /// <summary>Runs the console, the API server and the simulated activity of <c>demo --serve</c>.</summary>
 internal sealed class ShowcaseHost(ShowcasePlatform platform, IDemoTimeline timeline)

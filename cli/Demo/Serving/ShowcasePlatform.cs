@@ -1,11 +1,8 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Hosting;
 
-namespace GitOpsKafka.Standalone.Demo.Serving;
+namespace GitOpsKafka.Cli.Demo.Serving;
 
 /// <summary>The platform of <c>demo --serve</c> with the built-in manifests.</summary>
 internal sealed class ShowcasePlatform : ServedPlatform

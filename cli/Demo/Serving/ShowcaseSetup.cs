@@ -1,14 +1,10 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Kinds.Karapace.RestProxies;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
 
-namespace GitOpsKafka.Standalone.Demo.Serving;
+namespace GitOpsKafka.Cli.Demo.Serving;
 
 /// <summary>
 /// Builds the platform of <c>demo --serve</c> with real commits, and causes one problem of each type: a rejected

@@ -1,7 +1,7 @@
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Standalone.Demo.Serving;
+namespace GitOpsKafka.Cli.Demo.Serving;
 
 /// <summary>Simulates the producers, the consumer groups and the backup pod of <c>demo --serve</c>.</summary>
 internal sealed class ShowcaseWorkload(ShowcasePlatform platform, TimeProvider time)

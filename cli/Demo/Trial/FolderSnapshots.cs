@@ -1,8 +1,7 @@
-using System.Text;
-using GitOpsKafka.Adapters.Hosting;
 using LibGit2Sharp;
+using Commit = LibGit2Sharp.Commit;
 
-namespace GitOpsKafka.Standalone.Demo.Trial;
+namespace GitOpsKafka.Cli.Demo.Trial;
 
 /// <summary>
 /// Commits the files of a folder to the demo's own repository, so that the output of <c>init</c> can be tried without

@@ -1,9 +1,8 @@
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Demo.Api;
+using GitOpsKafka.Cli.Demo.Serving;
 using GitOpsKafka.Queries;
-using GitOpsKafka.Standalone.Demo.Api;
-using GitOpsKafka.Standalone.Demo.Serving;
 
-namespace GitOpsKafka.Standalone.Demo.Trial;
+namespace GitOpsKafka.Cli.Demo.Trial;
 
 /// <summary>Runs the console and the API server of <c>demo --serve --repository</c>.</summary>
 internal sealed class TrialHost(TrialPlatform platform, IDemoTimeline timeline)

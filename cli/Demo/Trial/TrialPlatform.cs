@@ -1,15 +1,12 @@
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Demo.Serving;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 using GitOpsKafka.Reconciler.Git;
-using GitOpsKafka.Standalone.Demo.Serving;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-namespace GitOpsKafka.Standalone.Demo.Trial;
+namespace GitOpsKafka.Cli.Demo.Trial;
 
 /// <summary>The platform of <c>demo --serve --repository</c>, which tracks the user's repository.</summary>
 internal sealed class TrialPlatform : ServedPlatform

@@ -1,12 +1,8 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Clients.Bus.Reading;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Audit;
 
-namespace GitOpsKafka.Standalone.Demo.Trial;
+namespace GitOpsKafka.Cli.Demo.Trial;
 
 /// <summary>Prints the outcome of each commit and change, and whether the resources from Git are Ready.</summary>
 internal sealed class TrialReporter(TrialPlatform platform, IDemoTimeline timeline)

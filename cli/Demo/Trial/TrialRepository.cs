@@ -1,10 +1,9 @@
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Clients.Git;
 using GitOpsKafka.Reconciler.Git;
 using LibGit2Sharp;
 using Microsoft.Extensions.Configuration;
 
-namespace GitOpsKafka.Standalone.Demo.Trial;
+namespace GitOpsKafka.Cli.Demo.Trial;
 
 /// <summary>The repository of <c>demo --serve --repository</c>. It is only ever read.</summary>
 /// <param name="Configuration">The reconciler's configuration keys for it.</param>

@@ -1,7 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Import;
-
-namespace GitOpsKafka.Cli.Import;
+namespace GitOpsKafka.Cli.Import.Commands;
 
 /// <summary>
 /// One value of <c>import --from</c>. A source only reads and converts. <see cref="ImportCommand"/> validates the

@@ -1,9 +1,7 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Import;
-using GitOpsKafka.Import.Writing;
+using GitOpsKafka.Cli.Import.Writing;
 
-namespace GitOpsKafka.Cli.Import;
+namespace GitOpsKafka.Cli.Import.Commands;
 
 /// <summary><c>gitopskafka import</c> writes manifests for something that already exists.</summary>
 internal sealed class ImportCommand(Command command, CliServices services) : ICommandAction

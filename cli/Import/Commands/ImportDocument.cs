@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Import;
-using GitOpsKafka.Import.Writing;
+using GitOpsKafka.Cli.Import.Writing;
 
-namespace GitOpsKafka.Cli.Import;
+namespace GitOpsKafka.Cli.Import.Commands;
 
 /// <summary>The report of an import. Immutable. The property names are a stable interface.</summary>
 /// <param name="Warnings">The number of warnings that <c>validate</c> reports for the valid manifests.</param>

@@ -1,9 +1,7 @@
+using GitOpsKafka.Cli.Import.Writing;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Import;
-using GitOpsKafka.Import.Writing;
-using GitOpsKafka.Platform.Rules;
 
-namespace GitOpsKafka.Cli.Import;
+namespace GitOpsKafka.Cli.Import.Commands;
 
 /// <summary>Formats the report of an import as text. Pure.</summary>
 internal static class ImportLines

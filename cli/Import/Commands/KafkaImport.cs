@@ -1,16 +1,10 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Import;
-using GitOpsKafka.Import.Live;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Cli.Import.Live;
+using GitOpsKafka.Clients.Kafka.Connections;
+using GitOpsKafka.Core.Connections;
 
-namespace GitOpsKafka.Cli.Import;
+namespace GitOpsKafka.Cli.Import.Commands;
 
 /// <summary>Imports the cluster, its topics and its users. It sends Kafka only describe requests.</summary>
 internal sealed class KafkaImport(Command command, CliServices services)

@@ -1,10 +1,7 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Import;
-using GitOpsKafka.Import.Live;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Import.Live;
 
-namespace GitOpsKafka.Cli.Import;
+namespace GitOpsKafka.Cli.Import.Commands;
 
 /// <summary><c>import --from kafka</c> describes live servers with manifests whose plan is empty.</summary>
 internal sealed class KafkaSource(Command command, CliServices services) : IImportSource

@@ -1,10 +1,8 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Import.Live;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Cli.Import.Live;
+using GitOpsKafka.Core.Connections;
 
-namespace GitOpsKafka.Cli.Import;
+namespace GitOpsKafka.Cli.Import.Commands;
 
 /// <summary>
 /// The options for the connection to a REST API. Its credentials come from environment variables, because other users

@@ -1,14 +1,10 @@
-using System.Collections.Immutable;
-using System.Text;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Cli.Desired;
-using GitOpsKafka.Import;
-using GitOpsKafka.Import.Strimzi.Input;
-using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Rendering;
 
-namespace GitOpsKafka.Cli.Import;
+namespace GitOpsKafka.Cli.Import.Commands;
 
 /// <summary>
 /// Collects the objects of an import. A syntax error counts only in a document that may be Strimzi's, because

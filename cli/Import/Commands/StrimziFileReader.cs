@@ -1,12 +1,8 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Desired;
-using GitOpsKafka.Import;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Rendering;
 
-namespace GitOpsKafka.Cli.Import;
+namespace GitOpsKafka.Cli.Import.Commands;
 
 /// <summary>
 /// Reads the objects in files, folders and standard input. It walks and renders folders with the reconciler's reader,

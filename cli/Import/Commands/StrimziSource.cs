@@ -1,13 +1,11 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Desired;
+using GitOpsKafka.Cli.Import.Strimzi;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Import;
-using GitOpsKafka.Import.Strimzi;
-using GitOpsKafka.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Cli.Import;
+namespace GitOpsKafka.Cli.Import.Commands;
 
 /// <summary><c>import --from strimzi</c> converts Strimzi's resources from files or a Kubernetes cluster.</summary>
 internal sealed partial class StrimziSource(Command command, CliServices services) : IImportSource

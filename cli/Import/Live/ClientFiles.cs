@@ -1,7 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections;
+using GitOpsKafka.Clients.Kafka.Connections;
 
-namespace GitOpsKafka.Import.Live;
+namespace GitOpsKafka.Cli.Import.Live;
 
 /// <summary>
 /// The files that client properties name. A member is null if the properties have the content inline or not at all.

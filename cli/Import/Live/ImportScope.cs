@@ -1,8 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Import.Live;
+namespace GitOpsKafka.Cli.Import.Live;
 
 /// <summary>Where the resources of a live import belong, and which objects they describe.</summary>
 /// <param name="Name">The name of the resources for the cluster, the registry and the Connect cluster.</param>

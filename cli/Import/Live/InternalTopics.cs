@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Clients.Bus;
 
-namespace GitOpsKafka.Import.Live;
+namespace GitOpsKafka.Cli.Import.Live;
 
 /// <summary>
 /// Recognizes the topics that servers create for their own state, but that Kafka does not mark as internal. Pure.

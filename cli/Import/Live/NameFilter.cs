@@ -1,7 +1,6 @@
 using System.IO.Enumeration;
-using GitOpsKafka.Adapters.Hosting;
 
-namespace GitOpsKafka.Import.Live;
+namespace GitOpsKafka.Cli.Import.Live;
 
 /// <summary>
 /// Selects objects with the patterns of <c>--include</c> and <c>--exclude</c>, which have the form <c>[TYPE/]GLOB</c>.

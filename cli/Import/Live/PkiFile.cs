@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Import.Live;
+namespace GitOpsKafka.Cli.Import.Live;
 
 /// <summary>A file with certificates or a private key. Immutable.</summary>
 /// <param name="Path">The full path.</param>

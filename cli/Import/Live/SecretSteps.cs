@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Connections;
 
-namespace GitOpsKafka.Import.Live;
+namespace GitOpsKafka.Cli.Import.Live;
 
 /// <summary>
 /// Adds the steps that create Secrets, and returns the references to them. The commands are for bash and zsh. They pass

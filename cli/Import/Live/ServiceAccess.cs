@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Core.Connections;
 
-namespace GitOpsKafka.Import.Live;
+namespace GitOpsKafka.Cli.Import.Live;
 
 /// <summary>The connection to a REST API, and the files that it was read from. Immutable.</summary>
 /// <param name="Prefix">The first word of its options, such as <c>registry</c>.</param>

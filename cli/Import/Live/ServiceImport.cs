@@ -1,18 +1,11 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Connect;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Clients.Connect;
+using GitOpsKafka.Clients.Http;
+using GitOpsKafka.Clients.Registries;
+using GitOpsKafka.Core.Connections;
+using GitOpsKafka.Core.Kinds.ExternalServices;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Import.Live;
+namespace GitOpsKafka.Cli.Import.Live;
 
 /// <summary>Imports a schema registry and a Connect cluster. It sends only GET requests. Not thread-safe.</summary>
 internal sealed class ServiceImport(ImportScope scope, TimeSpan timeout, TimeProvider time, ImportResult result)

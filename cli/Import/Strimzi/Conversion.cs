@@ -1,9 +1,7 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Import.Strimzi.Converters;
-using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Cli.Import.Strimzi.Converters;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Import.Strimzi;
+namespace GitOpsKafka.Cli.Import.Strimzi;
 
 /// <summary>
 /// The state that the converters share: the input, and the manifests and notes so far. Not thread-safe.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Import.Strimzi;
+namespace GitOpsKafka.Cli.Import.Strimzi;
 
 /// <summary>The user's choices for a conversion. Immutable.</summary>
 /// <param name="NameSuffix">

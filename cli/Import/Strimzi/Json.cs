@@ -1,7 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Import.Strimzi;
+namespace GitOpsKafka.Cli.Import.Strimzi;
 
 /// <summary>
 /// Builds the JSON of manifests. Each method omits null values, and returns null if no value is left, so that absent

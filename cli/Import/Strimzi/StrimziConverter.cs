@@ -1,8 +1,8 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Import.Strimzi.Converters;
-using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Cli.Import.Strimzi.Converters;
+using GitOpsKafka.Cli.Import.Strimzi.Converters.Connect;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Import.Strimzi;
+namespace GitOpsKafka.Cli.Import.Strimzi;
 
 /// <summary>
 /// Converts Strimzi's resources to manifests, and reports each of its objects and fields that the manifests do not

@@ -1,7 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Import.Strimzi;
+namespace GitOpsKafka.Cli.Import.Strimzi;
 
 /// <summary>
 /// Finds the input fields that no written manifest represents. It walks the input instead of a list of known fields,

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Import.Strimzi;
+namespace GitOpsKafka.Cli.Import.Strimzi;
 
 /// <summary>
 /// Explains what replaces the Strimzi fields that are never converted. The report does not depend on this list, because

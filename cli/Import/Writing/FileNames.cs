@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Import.Writing;
+namespace GitOpsKafka.Cli.Import.Writing;
 
 /// <summary>
 /// Assigns each manifest a path such as <c>topics/orders.yaml</c> that is valid on Linux, macOS and Windows. The path

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Import.Writing;
+namespace GitOpsKafka.Cli.Import.Writing;
 
 /// <summary>What an import did with one file. The member names are a stable interface.</summary>
 internal enum FileOutcome

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Import.Writing;
+namespace GitOpsKafka.Cli.Import.Writing;
 
 /// <summary>A file of an import. Immutable.</summary>
 /// <param name="Path">The path relative to the output directory, with forward slashes.</param>

@@ -1,12 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Import.Writing;
+namespace GitOpsKafka.Cli.Import.Writing;
 
 /// <summary>
 /// Validates manifests and formats them as files. One invalid manifest would make the reconciler reject the whole

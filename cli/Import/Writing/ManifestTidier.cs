@@ -1,11 +1,7 @@
-using System.Globalization;
 using System.Text.Encodings.Web;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Import.Writing;
+namespace GitOpsKafka.Cli.Import.Writing;
 
 /// <summary>
 /// Puts a manifest into the form that a person would write: fields in the order of the schema, sorted map keys, and no

@@ -1,6 +1,4 @@
-using System.Text;
-
-namespace GitOpsKafka.Import.Writing;
+namespace GitOpsKafka.Cli.Import.Writing;
 
 /// <summary>Writes the files of an import below one directory. It never deletes a file.</summary>
 /// <param name="root">The full path of the directory.</param>

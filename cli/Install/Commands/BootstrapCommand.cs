@@ -1,8 +1,7 @@
 using System.CommandLine;
-using GitOpsKafka.Install;
-using GitOpsKafka.Standalone.Demo.Remote;
+using GitOpsKafka.Cli.Demo.Remote;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Cli.Install.Commands;
 
 /// <summary><c>gitopskafka bootstrap</c> installs GitOpsKafka and makes it track a repository.</summary>
 internal sealed class BootstrapCommand(Command command, CliServices services) : ICommandAction

@@ -1,8 +1,7 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Cli.Install.Commands;
 
 /// <summary>Runs <c>install</c> and <c>uninstall</c> on a served demo, whose components run in one process.</summary>
 internal sealed class DemoInstallation(KubernetesAccess access, CliConsole console)

@@ -1,14 +1,9 @@
 using System.CommandLine;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Check;
+using GitOpsKafka.Cli.Demo.Remote;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Standalone.Demo.Remote;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Cli.Install.Commands;
 
 /// <summary><c>gitopskafka install</c> installs or upgrades GitOpsKafka without a repository.</summary>
 internal sealed class InstallCommand(Command command, CliServices services) : ICommandAction

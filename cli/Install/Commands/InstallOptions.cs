@@ -1,16 +1,12 @@
 using System.CommandLine;
-using System.Text;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Ui.Hosting;
 using GitOpsKafka.Webhook;
 using GitOpsKafka.Worker;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Cli.Install.Commands;
 
 /// <summary>The flags that <c>install</c> and <c>bootstrap</c> share.</summary>
 internal sealed partial class InstallOptions(Command command, CliServices services)

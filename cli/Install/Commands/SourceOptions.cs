@@ -1,15 +1,10 @@
 using System.CommandLine;
-using System.Text;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Kinds.Sources.Rules;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Core.Kinds.Sources;
+using GitOpsKafka.Core.Kinds.Sources.Rules;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Cli.Install.Commands;
 
 /// <summary>The flags of <c>bootstrap</c> that describe the repository and its credentials.</summary>
 internal sealed partial class SourceOptions(Command command, CliServices services)

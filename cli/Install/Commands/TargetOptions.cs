@@ -1,10 +1,8 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Import;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Import;
-using GitOpsKafka.Install;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Cli.Install.Commands;
 
 /// <summary>The flags that select an installation, and that limit how long a command waits for it.</summary>
 internal sealed class TargetOptions(Command command, CliServices services, bool hasTimeout)

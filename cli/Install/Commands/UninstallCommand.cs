@@ -1,9 +1,8 @@
 using System.CommandLine;
+using GitOpsKafka.Cli.Demo.Remote;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Install;
-using GitOpsKafka.Standalone.Demo.Remote;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Cli.Install.Commands;
 
 /// <summary><c>gitopskafka uninstall</c> removes what <c>bootstrap</c> or <c>install</c> created.</summary>
 internal sealed class UninstallCommand(Command command, CliServices services) : ICommandAction

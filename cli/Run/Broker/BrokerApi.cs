@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Standalone.Broker;
+namespace GitOpsKafka.Cli.Run.Broker;
 
 /// <summary>The APIs of the in-memory broker. Source: https://kafka.apache.org/protocol#protocol_api_keys.</summary>
 internal enum BrokerApi

@@ -1,9 +1,8 @@
 using System.Buffers;
 using System.Buffers.Binary;
-using System.Text;
 using Confluent.Kafka;
 
-namespace GitOpsKafka.Standalone.Broker;
+namespace GitOpsKafka.Cli.Run.Broker;
 
 /// <summary>
 /// Reads one Kafka request and writes its response. A malformed request causes an <see cref="IOException"/>. Not

@@ -1,8 +1,7 @@
 using System.Security.Cryptography;
-using System.Text;
 using Confluent.Kafka;
 
-namespace GitOpsKafka.Standalone.Broker;
+namespace GitOpsKafka.Cli.Run.Broker;
 
 /// <summary>Handles the requests that a client may send before it is authenticated with SASL/PLAIN.</summary>
 internal static class BrokerLogin

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 
-namespace GitOpsKafka.Standalone.Broker;
+namespace GitOpsKafka.Cli.Run.Broker;
 
 /// <summary>
 /// The record batches and the committed offsets of one partition, in memory or in a file. It reads only the headers of

@@ -1,7 +1,7 @@
 using System.Net;
 using Confluent.Kafka;
 
-namespace GitOpsKafka.Standalone.Broker;
+namespace GitOpsKafka.Cli.Run.Broker;
 
 /// <summary>
 /// Handles the requests of authenticated clients. The event topic is the only topic. A process has one worker, so a

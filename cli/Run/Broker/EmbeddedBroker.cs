@@ -2,9 +2,9 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
-using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Clients.Bus;
 
-namespace GitOpsKafka.Standalone.Broker;
+namespace GitOpsKafka.Cli.Run.Broker;
 
 /// <summary>
 /// A minimal Kafka broker for the event topic of <c>demo</c> and <c>run</c>. It listens on loopback and requires a

@@ -1,9 +1,8 @@
 using System.Buffers.Binary;
-using System.Text.Json;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 using Microsoft.Win32.SafeHandles;
 
-namespace GitOpsKafka.Standalone.Broker;
+namespace GitOpsKafka.Cli.Run.Broker;
 
 /// <summary>
 /// Stores the record batches of one partition in <c>PATH.log</c>, in the format of a Kafka log segment, and its

@@ -1,16 +1,11 @@
 using System.Net;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.Leases;
+using GitOpsKafka.Cli.Install;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Clients.Leases;
 using GitOpsKafka.Queries.Sources;
 
-namespace GitOpsKafka.Cli.Run;
+namespace GitOpsKafka.Cli.Run.Commands;
 
 /// <summary>
 /// Provides the <see cref="RepositoryConfigMap"/> while <c>run</c> is running, as an installation does. Without it, no

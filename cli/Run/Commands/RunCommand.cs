@@ -1,10 +1,9 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
+using GitOpsKafka.Clients.Bus;
 using GitOpsKafka.Reconciler;
 
-namespace GitOpsKafka.Cli.Run;
+namespace GitOpsKafka.Cli.Run.Commands;
 
 /// <summary>
 /// <c>gitopskafka run</c> runs the reconciler, the worker and the webhook in one process, for development and small

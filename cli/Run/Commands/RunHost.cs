@@ -1,26 +1,23 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Adapters.Tracing;
+using GitOpsKafka.Cli.Demo.Remote;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Reading;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Clients.Leases;
+using GitOpsKafka.Clients.PortForwarding;
+using GitOpsKafka.Clients.Tracing;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Git;
-using GitOpsKafka.Standalone.Demo.Remote;
 using GitOpsKafka.Webhook;
 using GitOpsKafka.Webhook.Serving;
 using GitOpsKafka.Worker;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Cli.Run;
+namespace GitOpsKafka.Cli.Run.Commands;
 
 /// <summary>
 /// Runs the reconciler, the worker and optionally the webhook, and prints every event that is published to the event

@@ -1,11 +1,9 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Git;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Worker;
 
-namespace GitOpsKafka.Cli.Run;
+namespace GitOpsKafka.Cli.Run.Commands;
 
 /// <summary>
 /// The options of <c>run</c>. It takes them from the tables of the reconciler and the worker, so it also gets every

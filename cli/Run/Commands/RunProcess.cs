@@ -1,7 +1,6 @@
 using System.Diagnostics;
-using System.Globalization;
 
-namespace GitOpsKafka.Cli.Run;
+namespace GitOpsKafka.Cli.Run.Commands;
 
 /// <summary>Identifies a process of <c>gitopskafka run</c> as <c>HOST/PID</c>.</summary>
 internal static class RunProcess

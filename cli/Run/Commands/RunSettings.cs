@@ -1,17 +1,14 @@
 using System.Security.Cryptography;
-using System.Text;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes.Access;
-using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Cli.Run.Broker;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Kubernetes.Access;
+using GitOpsKafka.Clients.PortForwarding;
 using GitOpsKafka.Reconciler;
-using GitOpsKafka.Standalone;
-using GitOpsKafka.Standalone.Broker;
 using GitOpsKafka.Webhook;
 using GitOpsKafka.Worker;
 using Microsoft.Extensions.Configuration;
 
-namespace GitOpsKafka.Cli.Run;
+namespace GitOpsKafka.Cli.Run.Commands;
 
 /// <summary>
 /// The configuration of <c>run</c>, which has the same sources and precedence as that of the processes. It also owns

@@ -1,11 +1,8 @@
 using System.Security.Cryptography;
-using System.Text;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups;
 
-namespace GitOpsKafka.Simulation.Backups;
+namespace GitOpsKafka.Cli.Simulation.Backups;
 
 /// <summary>
 /// The first pod of one simulated backup or restore. It copies no records: a test takes checkpoints and sets the

@@ -1,12 +1,9 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Nodes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Nodes;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
 
-namespace GitOpsKafka.Simulation.Backups;
+namespace GitOpsKafka.Cli.Simulation.Backups;
 
 /// <summary>
 /// Simulates the HTTP API of the backup pods and restore pods in a simulated Kubernetes cluster. A pod responds while

@@ -1,14 +1,7 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Kinds.Connectors;
 
-namespace GitOpsKafka.Simulation.Connect;
+namespace GitOpsKafka.Cli.Simulation.Connect;
 
 /// <summary>
 /// Simulates one group of Connect workers. Every connector has one task, which has the same state as the connector.

@@ -1,12 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Connect.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Nodes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Nodes;
+using GitOpsKafka.Core.Kinds.Connect.Rendering;
 
-namespace GitOpsKafka.Simulation.Connect;
+namespace GitOpsKafka.Cli.Simulation.Connect;
 
 /// <summary>
 /// Simulates the Connect workers in the pods of a simulated Kubernetes cluster. A group responds while one of its pods

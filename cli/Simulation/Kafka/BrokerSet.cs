@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka;
 
 /// <summary>Tracks the brokers that are up, and when each will have caught up. Guarded by the cluster's lock.</summary>
 internal sealed class BrokerSet(TimeSpan catchUpTime)

@@ -1,6 +1,6 @@
-using System.Collections.Immutable;
+using GitOpsKafka.Cli.Simulation.Kafka.Replicas;
 
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka;
 
 /// <summary>The Kafka node that runs in a simulated pod. Immutable.</summary>
 /// <param name="Role"><c>broker</c>, <c>controller</c>, <c>combined</c> or <c>zookeeper</c>.</param>

@@ -1,8 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Canary;
 
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka;
 
 /// <summary>
 /// Serves the canary's requests from one simulated cluster. A broker that is down refuses connections. An unresponsive

@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka;
 
 /// <summary>
 /// Simulates the feature levels of a cluster. A new cluster starts with the levels of its first broker and with a

@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka;
 
 /// <summary>A simulated consumer group, whose offsets are a function of time. Immutable.</summary>
 /// <param name="Topics">The subscribed topics. A topic counts only while it exists.</param>

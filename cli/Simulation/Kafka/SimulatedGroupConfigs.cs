@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka;
 
 /// <summary>Stores the configuration of the groups of one cluster. Guarded by the cluster's lock.</summary>
 internal sealed class SimulatedGroupConfigs

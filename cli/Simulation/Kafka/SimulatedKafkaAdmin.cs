@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka;
 
 /// <summary>The admin API of one simulated cluster. Thread-safe.</summary>
 internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafkaAdmin

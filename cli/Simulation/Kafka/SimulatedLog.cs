@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka;
 
 /// <summary>The newest canary records of one partition. Guarded by the cluster's lock.</summary>
 internal sealed class SimulatedLog

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka;
 
 /// <summary>Stores the log levels of the running nodes. Guarded by the cluster's lock.</summary>
 internal sealed partial class SimulatedLoggers

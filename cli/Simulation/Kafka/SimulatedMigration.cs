@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka;
 
 /// <summary>
 /// Simulates what ZooKeeper stores during a migration to KRaft, and records each step after which real Kafka would

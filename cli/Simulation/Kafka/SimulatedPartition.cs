@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
+using GitOpsKafka.Cli.Simulation.Kafka.Replicas;
 
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka;
 
 /// <summary>
 /// Simulates the replicas, the ISR and the leader of one partition. Unclean leader election is disabled.

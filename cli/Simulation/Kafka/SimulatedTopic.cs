@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka;
 
 /// <summary>One simulated topic. Guarded by the cluster's lock.</summary>
 internal sealed class SimulatedTopic(

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka;
 
 /// <summary>
 /// Counts the records that applications wrote to one partition, and stores the positions of the groups that read them.

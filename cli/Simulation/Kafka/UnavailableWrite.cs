@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka;
 
 /// <summary>
 /// Records that a partition fell below its <c>min.insync.replicas</c>, so that producers with <c>acks=all</c> would

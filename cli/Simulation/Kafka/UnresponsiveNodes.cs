@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka;
 
 /// <summary>
 /// Tracks the Kafka nodes on failed machines until Kubernetes marks their pods as not ready. Guarded by the cluster's

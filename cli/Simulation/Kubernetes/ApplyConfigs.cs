@@ -1,8 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
 
-namespace GitOpsKafka.Simulation.Kubernetes;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes;
 
 /// <summary>Selects the part of a request body that the main resource or the status subresource accepts.</summary>
 internal static class ApplyConfigs

@@ -1,7 +1,6 @@
 using System.Net;
-using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Simulation.Kubernetes;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes;
 
 /// <summary>
 /// Ignores NotFound for a write to an object that may be deleted concurrently. The next reconciliation observes the

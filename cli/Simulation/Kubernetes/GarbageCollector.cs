@@ -1,7 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Simulation.Kubernetes;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes;
 
 /// <summary>
 /// Deletes objects whose owners no longer exist. For an owner that is deleted with the <c>Orphan</c> policy, it instead

@@ -1,7 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
 
-namespace GitOpsKafka.Simulation.Kubernetes;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes;
 
 /// <summary>
 /// Applies the operations add, remove, replace and test of a JSON patch. Source:

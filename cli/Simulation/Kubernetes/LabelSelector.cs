@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Simulation.Kubernetes;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes;
 
 /// <summary>
 /// A label selector in text form, such as <c>a=b,c!=d,e,!f,g in (h,i),j notin (k)</c>. Immutable. Source:

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Simulation.Kubernetes.Apply;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Apply;
 
-namespace GitOpsKafka.Simulation.Kubernetes;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes;
 
 /// <summary>
 /// An object that is about to be stored. Its JSON has no resource version or managed fields, which are added last.

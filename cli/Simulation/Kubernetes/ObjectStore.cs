@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Simulation.Kubernetes;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes;
 
 /// <summary>
 /// Stores objects under one global version counter, as etcd does, and keeps a history for each type to serve watches.

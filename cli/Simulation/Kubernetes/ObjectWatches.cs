@@ -1,9 +1,7 @@
-using System.Globalization;
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Cli.Simulation.Time;
 
-namespace GitOpsKafka.Simulation.Kubernetes;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes;
 
 /// <summary>
 /// Serves watches from the history of the store. A watch runs until it is canceled or falls behind the history.

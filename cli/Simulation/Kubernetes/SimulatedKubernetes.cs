@@ -1,13 +1,8 @@
-using System.Globalization;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes.Apply;
-using GitOpsKafka.Simulation.Kubernetes.Kinds;
-using static GitOpsKafka.Simulation.SimulatedCalls;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Apply;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
+using static GitOpsKafka.Cli.Simulation.SimulatedCalls;
 
-namespace GitOpsKafka.Simulation.Kubernetes;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes;
 
 /// <summary>
 /// An in-memory Kubernetes API server for namespaced objects of any type. It supports resource versions, watches,

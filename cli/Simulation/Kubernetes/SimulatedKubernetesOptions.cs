@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Simulation.Kubernetes;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes;
 
 /// <summary>Configures the simulated API server. Immutable.</summary>
 public sealed record SimulatedKubernetesOptions

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Simulation.Kubernetes;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes;
 
 /// <summary>The user of a request, as admission webhooks see it. Immutable.</summary>
 public sealed record SimulatedUser(string Name, ImmutableArray<string> Groups)

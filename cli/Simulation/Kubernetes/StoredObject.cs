@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes.Apply;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Apply;
 
-namespace GitOpsKafka.Simulation.Kubernetes;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes;
 
 /// <summary>An object in the store, with its parsed managed fields. Immutable.</summary>
 internal sealed record StoredObject(KubeObject Object, ImmutableArray<ManagedFieldsEntry> Managers);

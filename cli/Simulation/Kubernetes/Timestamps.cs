@@ -1,6 +1,4 @@
-using System.Globalization;
-
-namespace GitOpsKafka.Simulation.Kubernetes;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes;
 
 /// <summary>Formats timestamps as the API server does: in UTC, with whole seconds.</summary>
 internal static class Timestamps

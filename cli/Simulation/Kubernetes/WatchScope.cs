@@ -1,8 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Simulation.Kubernetes;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes;
 
 /// <summary>The objects that one watch selects. Immutable.</summary>
 internal sealed record WatchScope(ResourceType Type, string? Namespace, LabelSelector Selector)

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Simulation.Kubernetes;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes;
 
 /// <summary>The parameters of a write request. Immutable.</summary>
 /// <param name="Manager">The field manager.</param>

@@ -1,12 +1,9 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Simulation.Kafka;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Simulation.Nodes;
+namespace GitOpsKafka.Cli.Simulation.Nodes;
 
 /// <summary>Starts pods and terminates deleted pods, each after a simulated delay. Thread-safe.</summary>
 internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeTiming timing, Random random)

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Simulation.Nodes;
+namespace GitOpsKafka.Cli.Simulation.Nodes;
 
 /// <summary>The simulated durations of pod operations. Immutable.</summary>
 /// <param name="Start">The time from a pod's creation until it is Ready.</param>

@@ -1,10 +1,7 @@
-using System.Globalization;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
 
-namespace GitOpsKafka.Simulation.Nodes;
+namespace GitOpsKafka.Cli.Simulation.Nodes;
 
 /// <summary>Inspects and builds the pods of StatefulSets.</summary>
 internal static class Pods

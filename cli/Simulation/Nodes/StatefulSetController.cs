@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
 
-namespace GitOpsKafka.Simulation.Nodes;
+namespace GitOpsKafka.Cli.Simulation.Nodes;
 
 /// <summary>
 /// Creates and deletes the pods of StatefulSets as the Kubernetes controller does with the policy <c>Parallel</c> and

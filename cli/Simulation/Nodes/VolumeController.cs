@@ -1,9 +1,7 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
 
-namespace GitOpsKafka.Simulation.Nodes;
+namespace GitOpsKafka.Cli.Simulation.Nodes;
 
 /// <summary>
 /// Binds PVCs immediately and expands their volumes after a delay, like a storage driver with online expansion. Not

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Simulation.Time;
+namespace GitOpsKafka.Cli.Simulation.Time;
 
 /// <summary>
 /// An ordered log of what happened in a simulation. Each line starts with the time since the simulation began. Only the

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Simulation.Time;
+namespace GitOpsKafka.Cli.Simulation.Time;
 
 /// <summary>
 /// An auto-reset event for one waiter. A signal before the wait is remembered, and several signals coalesce. Unlike a

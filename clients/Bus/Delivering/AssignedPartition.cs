@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
+using GitOpsKafka.Clients.Bus.Publishing;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Delivering;
 
 /// <summary>
 /// The queues and offsets of one assigned partition. The lock of <see cref="PumpDispatcher"/> guards this state. The

@@ -1,9 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Delivering;
 
 /// <summary>The delivery of one event to a handler. Thread-safe.</summary>
 [SuppressMessage(

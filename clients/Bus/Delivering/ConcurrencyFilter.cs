@@ -1,6 +1,6 @@
 using MassTransit;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Delivering;
 
 /// <summary>
 /// Holds a slot of the event's lane for one attempt. MassTransit's own concurrency filter has one limit for all

@@ -1,6 +1,6 @@
 using MassTransit.Middleware;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Delivering;
 
 /// <summary>
 /// One event on its way through the <see cref="DeliveryPipeline"/>. The context is canceled as soon as the partition

@@ -1,4 +1,6 @@
-namespace GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Clients.Bus.Publishing;
+
+namespace GitOpsKafka.Clients.Bus.Delivering;
 
 /// <summary>
 /// The events that share one concurrency limit, such as the changes of one Kafka cluster. Events of different lanes

@@ -1,7 +1,8 @@
 using System.Diagnostics;
-using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Delivering;
 
 /// <summary>
 /// Holds the lanes that have events, and sets their limits. The lock of <see cref="PumpDispatcher"/> guards this state.

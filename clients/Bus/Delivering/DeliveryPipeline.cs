@@ -1,7 +1,7 @@
+using GitOpsKafka.Clients.Bus.Publishing;
 using MassTransit;
-using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Delivering;
 
 /// <summary>
 /// Passes an event through MassTransit's middleware to the handler, and delivers it again with backoff until the

@@ -1,4 +1,6 @@
-namespace GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Clients.Bus.Publishing;
+
+namespace GitOpsKafka.Clients.Bus.Delivering;
 
 /// <summary>
 /// The unfinished events of one key, in the order of their offsets. Only the first one can be in progress. The lock of

@@ -1,6 +1,4 @@
-using System.Text;
-
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Delivering;
 
 /// <summary>
 /// Selects events by their CloudEvents type. Most events in the topic are the workers' own progress and outcomes, and

@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Delivering;
 
 /// <summary>Identifies the <see cref="DeliveryLane"/> of an event. Immutable.</summary>
 /// <param name="Parent">The resource whose server the change needs; null if the lane is not tied to one.</param>

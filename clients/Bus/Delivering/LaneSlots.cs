@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Delivering;
 
 /// <summary>
 /// A first-in, first-out semaphore whose limit can change. A lower limit takes effect as slots are released.

@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.EventClusters;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Delivering;
 
 /// <summary>Reads and writes the ConfigMap of the <see cref="RequestQueue"/>. Thread-safe.</summary>
 public sealed class RequestQueueStore(IKubernetesApi kubernetes, EventCluster cluster)

@@ -1,8 +1,7 @@
 using System.Diagnostics;
 using MassTransit;
-using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Delivering;
 
 /// <summary>
 /// Traces and measures each attempt in its own logging scope, and logs and counts an attempt that fails. The span

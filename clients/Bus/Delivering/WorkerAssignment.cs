@@ -1,8 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Core.EventClusters;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Delivering;
 
 /// <summary>
 /// Identifies the resources whose events this process receives. Each resource belongs to exactly one of the workers on

@@ -1,7 +1,7 @@
+using GitOpsKafka.Clients.Bus.Delivering;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Publishing;
 
 /// <summary>
 /// Consumes events as a member of a consumer group and delivers them to a handler: at least once, in order per

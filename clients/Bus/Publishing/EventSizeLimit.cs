@@ -1,9 +1,7 @@
-using System.Globalization;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Publishing;
 
 /// <summary>
 /// Keeps the event topic's <c>max.message.bytes</c> above the largest allowed event. A spooled event is part of the

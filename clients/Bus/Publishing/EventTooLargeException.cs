@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Publishing;
 
 /// <summary>
 /// Thrown when events of a batch exceed the size that the brokers accept. No event of the batch was published, so the

@@ -1,13 +1,11 @@
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Bus.Reading;
+using GitOpsKafka.Clients.Bus.Spooling;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Clients.Network;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Publishing;
 
 /// <summary>
 /// Publishes events to the event topic through a durable local spool. <see cref="PublishAsync"/> returns when the

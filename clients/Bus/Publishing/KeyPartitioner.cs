@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
-using System.Text;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Publishing;
 
 /// <summary>
 /// Computes the partition to which the producers of <see cref="BusClientFactory"/> write a key. It uses murmur2, like

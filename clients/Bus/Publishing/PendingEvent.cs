@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Events;
-
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Publishing;
 
 /// <summary>A sealed event that Kafka has not confirmed. Immutable.</summary>
 internal sealed record PendingEvent(

@@ -1,10 +1,8 @@
-using System.Text;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Bus.Spooling;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Publishing;
 
 /// <summary>
 /// Sends the spooled events in order through one idempotent producer until that producer fails. After a failure it is

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Publishing;
 
 /// <summary>Identifies the publisher of events. Immutable.</summary>
 /// <param name="Role">The prefix of the producer's name, such as <c>reconciler</c>.</param>

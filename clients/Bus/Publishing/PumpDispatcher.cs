@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Events;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Bus.Delivering;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Publishing;
 
 /// <summary>
 /// Dispatches events to the handler, sequentially for one key and concurrently for different keys. A failed event is

@@ -1,8 +1,6 @@
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Events;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Publishing;
 
 /// <summary>Configures how events are consumed from the event topic.</summary>
 public sealed class PumpOptions
@@ -102,9 +100,9 @@ public sealed class PumpOptions
     /// <summary>The CloudEvents types that are passed to the handler. Other events count as handled.</summary>
     internal IReadOnlyList<string> EventTypes { get; set; } =
     [
-        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeRequested>(),
-        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeBlocked>(),
-        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeUnblocked>(),
-        Platform.Events.EventTypes.NameOf<PlatformEvent.ChangeConfirmed>(),
+        Core.Events.EventTypes.NameOf<PlatformEvent.ChangeRequested>(),
+        Core.Events.EventTypes.NameOf<PlatformEvent.ChangeBlocked>(),
+        Core.Events.EventTypes.NameOf<PlatformEvent.ChangeUnblocked>(),
+        Core.Events.EventTypes.NameOf<PlatformEvent.ChangeConfirmed>(),
     ];
 }

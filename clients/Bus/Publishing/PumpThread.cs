@@ -1,7 +1,8 @@
 using Confluent.Kafka;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Bus.Reading;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Publishing;
 
 /// <summary>
 /// Runs one consumer on a dedicated thread, because <c>Consume</c> blocks. All calls to the consumer happen on this

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Events;
-
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Reading;
 
 /// <summary>Merges the records of several partitions by timestamp. Pure.</summary>
 internal static class AuditLogMerge

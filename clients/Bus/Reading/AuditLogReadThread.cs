@@ -1,8 +1,7 @@
 using System.Threading.Channels;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Events;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Reading;
 
 /// <summary>
 /// Performs one read of the audit log. It uses a dedicated thread because <c>Consume</c> blocks, and stays at most

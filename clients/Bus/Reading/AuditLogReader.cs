@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Platform.Events;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.PortForwarding;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Reading;
 
 /// <summary>
 /// Reads the audit log from the event topic. It joins no consumer group, so it commits nothing and does not affect

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Reading;
 
 /// <summary>The position at which a read of the audit log starts. A closed hierarchy. Immutable.</summary>
 public abstract record AuditLogStart

@@ -1,7 +1,6 @@
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Events;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Reading;
 
 /// <summary>
 /// Reads each partition separately and merges the records by time, so that no partition gets ahead of the others. A

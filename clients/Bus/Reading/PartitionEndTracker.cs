@@ -1,6 +1,6 @@
 using Confluent.Kafka;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Reading;
 
 /// <summary>
 /// Decides when the read of one partition is complete, which is at the high watermark from the start of the read. An

@@ -1,7 +1,6 @@
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Events;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Reading;
 
 /// <summary>Reads all partitions with one consumer, in the order in which the brokers send the records.</summary>
 internal sealed class SingleConsumerReader(BusOptions options, CancellationToken cancellationToken)

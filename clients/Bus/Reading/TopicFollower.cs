@@ -1,9 +1,7 @@
-using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Events;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Reading;
 
 /// <summary>
 /// Returns the records of a topic as they arrive, and those of a recreated topic from its beginning. It replaces a

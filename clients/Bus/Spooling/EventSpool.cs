@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Spooling;
 
 /// <summary>
 /// The durable local spool of one producer. It stores the hash chain, the events that Kafka has not confirmed, and the

@@ -1,9 +1,9 @@
 using System.Buffers;
 using System.Buffers.Binary;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 using Microsoft.Win32.SafeHandles;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Spooling;
 
 /// <summary>
 /// An append-only file of records, each prefixed with its length and CRC-32C. Opening the file truncates a record that

@@ -1,6 +1,6 @@
 using System.Runtime.ExceptionServices;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Spooling;
 
 /// <summary>
 /// Implements group commit: one flush covers all batches that were appended before it started, and their callers

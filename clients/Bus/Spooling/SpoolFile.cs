@@ -1,8 +1,6 @@
 using System.Runtime.InteropServices;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Spooling;
 
 /// <summary>
 /// The file of a spool, with the handling of disk failures. Not thread-safe, but <see cref="Flush"/> may run

@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus.Publishing;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Spooling;
 
 /// <summary>One record in the spool file. A closed hierarchy. Immutable.</summary>
 internal abstract record SpoolRecord

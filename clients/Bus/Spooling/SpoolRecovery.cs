@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Events;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Bus.Reading;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Spooling;
 
 /// <summary>
 /// Determines which pending events are already in the event topic, before the publisher sends them. A process may be

@@ -1,9 +1,8 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Security.Cryptography;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus.Publishing;
 
-namespace GitOpsKafka.Adapters.Bus;
+namespace GitOpsKafka.Clients.Bus.Spooling;
 
 /// <summary>The state that results from replaying the records of a spool. Immutable.</summary>
 /// <param name="Head">The newest link of the chain, which may not be flushed yet.</param>

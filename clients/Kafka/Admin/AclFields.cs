@@ -1,8 +1,6 @@
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kafka.Protocol.Users;
 
-namespace GitOpsKafka.Adapters.Kafka.Admin;
+namespace GitOpsKafka.Clients.Kafka.Admin;
 
 /// <summary>
 /// Encodes and decodes the fields of an ACL. The platform's enums have the same order as Kafka's codes, which start

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Adapters.Kafka.Admin;
+namespace GitOpsKafka.Clients.Kafka.Admin;
 
 /// <summary>The ACLs of the requested users. Immutable.</summary>
 /// <param name="TotalCount">The number of ACLs that the broker sent, including those of other principals.</param>

@@ -1,16 +1,13 @@
 using System.Buffers;
-using System.Collections.Immutable;
-using System.Text;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
+using GitOpsKafka.Clients.Kafka.Records;
+using GitOpsKafka.Clients.Network;
+using GitOpsKafka.Core.Canary;
 
-namespace GitOpsKafka.Adapters.Kafka.Admin;
+namespace GitOpsKafka.Clients.Kafka.Admin;
 
 /// <summary>
 /// Sends the canary's requests with the protocol client, which needs no threads of its own. Thread-safe. See decision

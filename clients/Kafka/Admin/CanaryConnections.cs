@@ -1,13 +1,10 @@
-using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Net.Sockets;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Connections;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Adapters.Kafka.Admin;
+namespace GitOpsKafka.Clients.Kafka.Admin;
 
 /// <summary>
 /// The canary's connections to one endpoint. Metadata requests have their own connections, so that a broker can show

@@ -1,11 +1,11 @@
-using System.Collections.Immutable;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Configs;
+using GitOpsKafka.Clients.Kafka.Protocol.Groups;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
 
-namespace GitOpsKafka.Adapters.Kafka.Admin;
+namespace GitOpsKafka.Clients.Kafka.Admin;
 
 // Changes single groups with requests to any broker or to the coordinator.
 public sealed partial class KafkaAdmin

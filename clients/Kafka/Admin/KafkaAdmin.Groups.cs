@@ -1,11 +1,10 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Groups;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Adapters.Kafka.Admin;
+namespace GitOpsKafka.Clients.Kafka.Admin;
 
 // Describes consumer groups with a few requests per broker. A broker lists only the groups that it coordinates, so no
 // FindCoordinator request is needed. That request would also create the offsets topic.

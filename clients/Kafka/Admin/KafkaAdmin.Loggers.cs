@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol.Configs;
 
-namespace GitOpsKafka.Adapters.Kafka.Admin;
+namespace GitOpsKafka.Clients.Kafka.Admin;
 
 // Reads and changes log levels. Each node serves only its own, and a controller does so on its own port (KIP-919).
 public sealed partial class KafkaAdmin

@@ -1,10 +1,9 @@
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
+using GitOpsKafka.Clients.Kafka.Records;
 
-namespace GitOpsKafka.Adapters.Kafka.Admin;
+namespace GitOpsKafka.Clients.Kafka.Admin;
 
 // Finds the next committed records of partitions with one fetch per leader.
 public sealed partial class KafkaAdmin

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol.Replicas;
 
-namespace GitOpsKafka.Adapters.Kafka.Admin;
+namespace GitOpsKafka.Clients.Kafka.Admin;
 
 // Reassigns replicas, elects leaders and reads the current placement.
 public sealed partial class KafkaAdmin

@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol.Configs;
 
-namespace GitOpsKafka.Adapters.Kafka.Admin;
+namespace GitOpsKafka.Clients.Kafka.Admin;
 
 // Reads and alters the configuration of brokers. It does not use Confluent's client, which blocks on a broker that
 // joined after its last metadata refresh, and rejects the empty resource name that Kafka uses for the cluster-wide

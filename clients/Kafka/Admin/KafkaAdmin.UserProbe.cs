@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Clients.Kafka.Protocol.Users;
 
-namespace GitOpsKafka.Adapters.Kafka.Admin;
+namespace GitOpsKafka.Clients.Kafka.Admin;
 
 // Queries each live broker for the password and the ACLs of one user.
 public sealed partial class KafkaAdmin

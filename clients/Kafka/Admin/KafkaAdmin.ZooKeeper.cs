@@ -1,12 +1,7 @@
-using System.Globalization;
 using System.Net.Sockets;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.ZooKeeper;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Clients.Kafka.ZooKeeper;
 
-namespace GitOpsKafka.Adapters.Kafka.Admin;
+namespace GitOpsKafka.Clients.Kafka.Admin;
 
 // Reads and resets the state of a migration in ZooKeeper. Source: ZkData.scala in Apache Kafka 3.9.
 public sealed partial class KafkaAdmin

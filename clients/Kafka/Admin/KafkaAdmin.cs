@@ -1,14 +1,12 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Credentials;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Connections;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Configs;
+using GitOpsKafka.Clients.Kafka.Protocol.Quorums;
+using GitOpsKafka.Clients.Network;
+using GitOpsKafka.Core.Credentials;
 
-namespace GitOpsKafka.Adapters.Kafka.Admin;
+namespace GitOpsKafka.Clients.Kafka.Admin;
 
 /// <summary>
 /// The admin client of one Kafka cluster. It connects on the first call, reconnects automatically, and combines

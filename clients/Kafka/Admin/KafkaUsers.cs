@@ -1,10 +1,9 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Quorums;
+using GitOpsKafka.Clients.Kafka.Protocol.Users;
 
-namespace GitOpsKafka.Adapters.Kafka.Admin;
+namespace GitOpsKafka.Clients.Kafka.Admin;
 
 /// <summary>
 /// Alters SCRAM credentials, ACLs and quotas, reads all quotas, and combines concurrent calls into one request. The

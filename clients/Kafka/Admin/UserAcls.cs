@@ -1,8 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Users;
 
-namespace GitOpsKafka.Adapters.Kafka.Admin;
+namespace GitOpsKafka.Clients.Kafka.Admin;
 
 /// <summary>Creates the requests for ACLs in the platform's terms, which are user names and bindings. Pure.</summary>
 internal static class UserAcls

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka;
+namespace GitOpsKafka.Clients.Kafka.Calls;
 
 /// <summary>
 /// Combines calls that each concern one item into as few requests as possible. The first call is sent immediately, and

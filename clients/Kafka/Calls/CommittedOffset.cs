@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka;
+namespace GitOpsKafka.Clients.Kafka.Calls;
 
 /// <summary>The offset of the next record that a consumer group reads from a partition. Immutable.</summary>
 /// <param name="Metadata">The text that the consumer committed with the offset. Null if it is empty.</param>

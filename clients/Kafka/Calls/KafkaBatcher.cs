@@ -1,8 +1,7 @@
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol;
 
-namespace GitOpsKafka.Kafka;
+namespace GitOpsKafka.Clients.Kafka.Calls;
 
 /// <summary>
 /// Combines concurrent calls into one Kafka request, and gives each caller its own result. If Kafka rejects a whole

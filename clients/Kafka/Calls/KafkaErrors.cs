@@ -1,9 +1,8 @@
 using System.Collections.Frozen;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol;
 
-namespace GitOpsKafka.Kafka;
+namespace GitOpsKafka.Clients.Kafka.Calls;
 
 /// <summary>
 /// Classifies Kafka's error codes and converts them to exceptions. Thread-safe. Source:

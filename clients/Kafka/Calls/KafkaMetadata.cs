@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
 
-namespace GitOpsKafka.Kafka;
+namespace GitOpsKafka.Clients.Kafka.Calls;
 
 /// <summary>
 /// Reads the metadata of brokers and topics. It does not use Confluent's client, whose call never completes if a

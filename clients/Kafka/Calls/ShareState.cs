@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka;
+namespace GitOpsKafka.Clients.Kafka.Calls;
 
 /// <summary>What the share coordinator has stored for one group and one partition. Immutable.</summary>
 /// <param name="StartOffset">The group has finished all earlier offsets. It is -1 if it has not started.</param>

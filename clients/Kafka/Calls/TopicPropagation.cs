@@ -1,7 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Kafka;
+namespace GitOpsKafka.Clients.Kafka.Calls;
 
 /// <summary>
 /// Waits until a broker lists new topics. The controller confirms a creation before any broker has seen it, and it

@@ -1,10 +1,7 @@
-using System.Globalization;
-using System.Text;
 using System.Text.RegularExpressions;
 using System.Text.Unicode;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Kafka.Connections;
+namespace GitOpsKafka.Clients.Kafka.Connections;
 
 /// <summary>
 /// Reads the properties file of a Java client or of a librdkafka client. Thread-safe. Source: the documentation of

@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka.Connections;
+namespace GitOpsKafka.Clients.Kafka.Connections;
 
 /// <summary>
 /// Resolves the properties of a Java client or of a librdkafka client, and reads the files that they name. It ignores

@@ -1,11 +1,10 @@
 using System.Diagnostics.CodeAnalysis;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections.Tokens;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Kafka.Connections.Tokens;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Kafka.Connections;
+namespace GitOpsKafka.Clients.Kafka.Connections;
 
 /// <summary>
 /// Applies the TLS and SASL settings of one connection to librdkafka clients and to the protocol client. All clients

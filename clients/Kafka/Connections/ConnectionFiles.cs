@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka.Connections;
+namespace GitOpsKafka.Clients.Kafka.Connections;
 
 /// <summary>Reads the files that the configuration of a connection names. Thread-safe.</summary>
 internal static class ConnectionFiles

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Kafka.Connections;
+namespace GitOpsKafka.Clients.Kafka.Connections;
 
 /// <summary>
 /// Parses the value of <c>sasl.jaas.config</c>, which has the form <c>MODULE FLAG NAME=VALUE ...;</c>. Pure. Source:
@@ -11,7 +11,7 @@ internal static partial class JaasOptions
     private const string Word = """(?>"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[^\s=;"']+)""";
 
     /// <summary>Returns the options of the login module.</summary>
-    /// <exception cref="Contracts.ConnectionException">The text is malformed.</exception>
+    /// <exception cref="ConnectionException">The text is malformed.</exception>
     public static Dictionary<string, string> Parse(string text)
     {
         var entry = Entry().Match(text);

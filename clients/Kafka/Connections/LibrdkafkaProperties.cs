@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka.Connections;
+namespace GitOpsKafka.Clients.Kafka.Connections;
 
 /// <summary>
 /// Converts a connection to librdkafka properties. Thread-safe. Source:

@@ -1,10 +1,9 @@
 using System.Net.Sockets;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Kafka.Connections;
+namespace GitOpsKafka.Clients.Kafka.Connections;
 
 /// <summary>
 /// Finds out why a broker closed a connection without a response. Kafka does that to a client with the wrong protocol,

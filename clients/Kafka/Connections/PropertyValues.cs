@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka.Connections;
+namespace GitOpsKafka.Clients.Kafka.Connections;
 
 /// <summary>Looks up client properties or JAAS options, which often have several names. Immutable.</summary>
 internal sealed class PropertyValues(IReadOnlyDictionary<string, string> values)

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Kafka.Connections;
+namespace GitOpsKafka.Clients.Kafka.Connections;
 
 /// <summary>
 /// Reads the SASL properties of Java clients and of librdkafka clients, including the options of the login modules of

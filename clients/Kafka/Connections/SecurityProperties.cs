@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Kafka.Connections;
+namespace GitOpsKafka.Clients.Kafka.Connections;
 
 /// <summary>Classifies client properties by their names. Pure.</summary>
 public static partial class SecurityProperties

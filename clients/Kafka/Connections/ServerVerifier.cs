@@ -1,9 +1,8 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Kafka.Connections;
+namespace GitOpsKafka.Clients.Kafka.Connections;
 
 /// <summary>Decides whether the certificate of a server is accepted, and explains why not. Thread-safe.</summary>
 /// <param name="options">The result of <see cref="TlsClientOptions.Create"/> for the same settings.</param>

@@ -1,11 +1,10 @@
 using System.Security.Authentication;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections.Tokens;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Kafka.Connections.Tokens;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Kafka.Connections;
+namespace GitOpsKafka.Clients.Kafka.Connections;
 
 /// <summary>Opens a session of the protocol client, and names the cause of a failure. Thread-safe.</summary>
 /// <param name="tokens">Null unless the mechanism is OAUTHBEARER.</param>

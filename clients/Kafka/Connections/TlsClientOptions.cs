@@ -1,9 +1,8 @@
 using System.Net.Security;
 using System.Security.Cryptography;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Kafka.Connections;
+namespace GitOpsKafka.Clients.Kafka.Connections;
 
 /// <summary>Converts <see cref="TlsSettings"/> to the options of a .NET TLS client. Thread-safe.</summary>
 public static class TlsClientOptions

@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka.Connections;
+namespace GitOpsKafka.Clients.Kafka.Connections;
 
 /// <summary>Reads the TLS properties of Java clients and of librdkafka clients. Thread-safe.</summary>
 internal static class TlsProperties

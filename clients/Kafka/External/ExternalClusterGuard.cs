@@ -1,13 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 
-namespace GitOpsKafka.Adapters.Kafka.External;
+namespace GitOpsKafka.Clients.Kafka.External;
 
 /// <summary>
 /// Protects an external cluster from every caller, whatever was planned. Before each call, it reads the live resource

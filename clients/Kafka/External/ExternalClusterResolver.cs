@@ -1,9 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 
-namespace GitOpsKafka.Adapters.Kafka.External;
+namespace GitOpsKafka.Clients.Kafka.External;
 
 /// <summary>Reads a live ExternalKafkaCluster, and the Secrets in its own namespace. Thread-safe.</summary>
 internal sealed class ExternalClusterResolver(IKubernetesApi kubernetes, KafkaAdminOptions options)

@@ -1,8 +1,6 @@
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Servers;
 
-namespace GitOpsKafka.Adapters.Kafka.External;
+namespace GitOpsKafka.Clients.Kafka.External;
 
 /// <summary>Gives the failures of an external cluster a reason that names their cause. Pure.</summary>
 internal static class ExternalFailures

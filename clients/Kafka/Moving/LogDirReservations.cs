@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Adapters.Kafka.Moving;
+namespace GitOpsKafka.Clients.Kafka.Moving;
 
 /// <summary>
 /// Sets the log directories in which brokers create new replicas. Kafka otherwise takes the directory with the fewest

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Adapters.Kafka.Moving;
+namespace GitOpsKafka.Clients.Kafka.Moving;
 
 /// <summary>
 /// Applies a reassignment plan to one Kafka cluster, one step at a time: a batch, its throttle, and finally the

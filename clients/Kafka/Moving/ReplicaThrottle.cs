@@ -1,12 +1,6 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Adapters.Kafka.Moving;
+namespace GitOpsKafka.Clients.Kafka.Moving;
 
 /// <summary>
 /// Sets and removes the throttles for reassignments and for moves between log directories. The broker rates are set

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol;
 
 /// <summary>The APIs that this client uses. Source: https://kafka.apache.org/protocol#protocol_api_keys.</summary>
 internal enum ApiKey : short

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol;
 
 /// <summary>The properties of Kafka's APIs. Pure.</summary>
 internal static class ApiKeys

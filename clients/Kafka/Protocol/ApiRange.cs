@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol;
 
 /// <summary>An inclusive range of versions of one Kafka API. Immutable.</summary>
 internal sealed record ApiRange(ApiKey Key, short MinVersion, short MaxVersion)

@@ -1,7 +1,6 @@
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol;
 
 /// <summary>
 /// Sends one broker a series of requests about many items. After the broker has failed to respond, the remaining

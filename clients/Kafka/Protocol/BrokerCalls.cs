@@ -1,11 +1,9 @@
-using System.Collections.Immutable;
 using System.Net.Sockets;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Kafka.Connections;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol;
 
 /// <summary>Sends requests to individual brokers. Thread-safe.</summary>
 internal sealed class BrokerCalls

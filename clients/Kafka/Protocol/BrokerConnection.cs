@@ -2,11 +2,10 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Kafka.Connections;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol;
 
 /// <summary>A connection to one broker. Not thread-safe.</summary>
 internal sealed class BrokerConnection : IDisposable

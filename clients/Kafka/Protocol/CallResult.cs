@@ -1,7 +1,7 @@
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol;
 
 /// <summary>The result of one call in a request that combines several calls. Immutable.</summary>
 /// <param name="Failure">Null if the call succeeded.</param>

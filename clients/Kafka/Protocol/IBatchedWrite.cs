@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol;
 
 /// <summary>A change of one topic, user or quota that can share a request with changes of the same type.</summary>
 internal interface IBatchedWrite

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol;
 
 /// <summary>The broker is not the controller, and only the controller can serve the request.</summary>
 internal sealed class NotControllerException() : Exception("the broker is not the controller");

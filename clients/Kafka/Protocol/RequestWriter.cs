@@ -1,8 +1,6 @@
 using System.Buffers.Binary;
-using System.Text;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol;
 
 /// <summary>
 /// Serializes one request. In a flexible version, lengths are varints and every structure ends with tagged fields.

@@ -1,9 +1,7 @@
 using System.Security.Authentication;
 using System.Security.Cryptography;
-using System.Text;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol;
 
 /// <summary>Authenticates a new broker connection with SASL, before any other request. Thread-safe.</summary>
 internal static class SaslAuthentication

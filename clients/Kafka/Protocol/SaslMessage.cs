@@ -1,7 +1,7 @@
 using System.Security.Authentication;
 using Confluent.Kafka;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol;
 
 /// <summary>
 /// SaslHandshake, version 1 (Kafka 1.0 and later), and SaslAuthenticate, version 2 (Kafka 2.5 and later). Pure. Source:

@@ -1,8 +1,7 @@
 using System.Security.Authentication;
 using System.Security.Cryptography;
-using System.Text;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol;
 
 /// <summary>
 /// The client side of one SCRAM exchange, in which both sides prove that they know a password without sending it. Like

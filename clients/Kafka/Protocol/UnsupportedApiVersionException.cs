@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol;
 
 /// <summary>The broker and this client have no version of a request in common.</summary>
 internal sealed class UnsupportedApiVersionException(ApiRange clientRange, ApiRange? brokerRange)

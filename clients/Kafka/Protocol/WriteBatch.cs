@@ -1,6 +1,4 @@
-using System.Text;
-
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol;
 
 /// <summary>The size limit and the description of a request that combines writes. Pure.</summary>
 internal static class WriteBatch

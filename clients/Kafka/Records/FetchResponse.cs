@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Records;
+namespace GitOpsKafka.Clients.Kafka.Records;
 
 /// <summary>The response to a Fetch request.</summary>
 /// <param name="Throttle">The time to wait because of a quota. The response then has no partitions.</param>

@@ -1,6 +1,6 @@
 using Confluent.Kafka;
 
-namespace GitOpsKafka.Kafka.Records;
+namespace GitOpsKafka.Clients.Kafka.Records;
 
 /// <summary>One partition of a Fetch response.</summary>
 /// <param name="IsDiverging">Whether the log no longer has the records that preceded the requested offset.</param>

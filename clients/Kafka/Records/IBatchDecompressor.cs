@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Records;
+namespace GitOpsKafka.Clients.Kafka.Records;
 
 /// <summary>Decompresses the records of Kafka's batches. Only backups include the compression libraries.</summary>
 internal interface IBatchDecompressor : IDisposable

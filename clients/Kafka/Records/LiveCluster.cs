@@ -1,9 +1,8 @@
-using System.Collections.Immutable;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
 
-namespace GitOpsKafka.Kafka.Records;
+namespace GitOpsKafka.Clients.Kafka.Records;
 
 /// <summary>The brokers and topics of a cluster, as one broker reports them. Immutable.</summary>
 /// <param name="Topics">The requested topics that exist, by name.</param>
@@ -13,7 +12,7 @@ internal sealed record LiveCluster(
     IReadOnlyDictionary<string, LiveTopic> Topics
 )
 {
-    /// <exception cref="Contracts.ServerApiException">An existing topic has an error.</exception>
+    /// <exception cref="ServerApiException">An existing topic has an error.</exception>
     public static LiveCluster Of(MetadataView metadata)
     {
         var brokers = metadata.Cluster.Brokers.ToLookup(broker => (int?)broker.Id);

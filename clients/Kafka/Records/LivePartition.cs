@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka.Records;
+namespace GitOpsKafka.Clients.Kafka.Records;
 
 /// <summary>A partition and its leader. Immutable.</summary>
 /// <param name="Leader">Null if the partition is offline.</param>

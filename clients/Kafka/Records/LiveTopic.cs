@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Kafka.Records;
+namespace GitOpsKafka.Clients.Kafka.Records;
 
 /// <summary>A topic that exists. Immutable.</summary>
 /// <param name="Id">The topic id, which changes when the topic is recreated. Empty if it has none.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Records;
+namespace GitOpsKafka.Clients.Kafka.Records;
 
 /// <summary>
 /// A range of offsets to read from a partition, and the progress, which the reader updates. Not

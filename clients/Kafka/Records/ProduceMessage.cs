@@ -1,8 +1,9 @@
 using System.Buffers;
 using Confluent.Kafka;
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol;
 
-namespace GitOpsKafka.Kafka.Records;
+namespace GitOpsKafka.Clients.Kafka.Records;
 
 /// <summary>
 /// InitProducerId version 2 and Produce versions 7 to 9. See decision 0045 for why Confluent's producer is not

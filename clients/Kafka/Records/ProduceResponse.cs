@@ -1,7 +1,6 @@
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Kafka.Records;
+namespace GitOpsKafka.Clients.Kafka.Records;
 
 /// <summary>What a broker did with the batches of one request. Immutable.</summary>
 /// <param name="Partitions">The error of each batch, or the offset of its first record.</param>

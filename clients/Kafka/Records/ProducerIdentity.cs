@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Records;
+namespace GitOpsKafka.Clients.Kafka.Records;
 
 /// <summary>The id and the epoch of an idempotent producer. Immutable.</summary>
 internal sealed record ProducerIdentity(long Id, short Epoch)

@@ -1,8 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Kafka.Records;
+namespace GitOpsKafka.Clients.Kafka.Records;
 
 /// <summary>
 /// Encodes records as one batch, in a pooled buffer. Not thread-safe. Source:

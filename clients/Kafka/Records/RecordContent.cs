@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Records;
+namespace GitOpsKafka.Clients.Kafka.Records;
 
 /// <summary>The parts of a record that a producer sets.</summary>
 internal readonly ref struct RecordContent

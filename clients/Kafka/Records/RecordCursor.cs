@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 
-namespace GitOpsKafka.Kafka.Records;
+namespace GitOpsKafka.Clients.Kafka.Records;
 
 /// <summary>
 /// Moves over the committed records of fetched batches without allocating. It skips transaction markers and aborted

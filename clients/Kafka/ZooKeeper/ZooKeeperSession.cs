@@ -1,10 +1,8 @@
 using System.Buffers.Binary;
-using System.Text;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Kafka.ZooKeeper;
+namespace GitOpsKafka.Clients.Kafka.ZooKeeper;
 
 /// <summary>
 /// A short session with one ZooKeeper server, without watches or ephemeral nodes. ZooKeeper frames its messages as

@@ -1,9 +1,8 @@
 using System.Net;
-using System.Text;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 using k8s.Exceptions;
 
-namespace GitOpsKafka.Adapters.Kubernetes.Access;
+namespace GitOpsKafka.Clients.Kubernetes.Access;
 
 /// <summary>The API server, route and user that a kubeconfig context or a service account selects. Immutable.</summary>
 internal sealed class ApiServerTarget

@@ -2,10 +2,10 @@ using System.Diagnostics.CodeAnalysis;
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 using k8s.Exceptions;
 
-namespace GitOpsKafka.Adapters.Kubernetes.Access;
+namespace GitOpsKafka.Clients.Kubernetes.Access;
 
 /// <summary>
 /// Verifies an API server and presents a client certificate as kubectl does. KubernetesClient would accept a certificate

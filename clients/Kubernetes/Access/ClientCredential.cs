@@ -1,6 +1,6 @@
 using System.Net.Http.Headers;
 
-namespace GitOpsKafka.Adapters.Kubernetes.Access;
+namespace GitOpsKafka.Clients.Kubernetes.Access;
 
 /// <summary>The credential that authenticates requests to the API server. Immutable.</summary>
 /// <param name="Authorization">The Authorization header; null to send none.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Kubernetes.Access;
+namespace GitOpsKafka.Clients.Kubernetes.Access;
 
 /// <summary>The parts of the process environment that select an API server. Immutable.</summary>
 /// <param name="Variable">Reads an environment variable.</param>

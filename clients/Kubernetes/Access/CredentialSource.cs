@@ -1,10 +1,9 @@
 using System.Net.Http.Headers;
-using System.Text;
 using k8s.Authentication;
 using k8s.Exceptions;
 using k8s.KubeConfigModels;
 
-namespace GitOpsKafka.Adapters.Kubernetes.Access;
+namespace GitOpsKafka.Clients.Kubernetes.Access;
 
 /// <summary>
 /// Loads the credential of a kubeconfig user, and caches it until it expires or is rejected. Thread-safe.

@@ -3,7 +3,7 @@ using k8s.KubeConfigModels;
 using YamlDotNet.Core;
 using YamlDotNet.Serialization;
 
-namespace GitOpsKafka.Adapters.Kubernetes.Access;
+namespace GitOpsKafka.Clients.Kubernetes.Access;
 
 /// <summary>
 /// Reads a kubeconfig file into the models of KubernetesClient, extended by the fields that they lack.

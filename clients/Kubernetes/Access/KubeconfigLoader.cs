@@ -1,8 +1,8 @@
 using k8s.Exceptions;
 using k8s.KubeConfigModels;
-using static GitOpsKafka.Adapters.Kubernetes.Access.KubeconfigFile;
+using static GitOpsKafka.Clients.Kubernetes.Access.KubeconfigFile;
 
-namespace GitOpsKafka.Adapters.Kubernetes.Access;
+namespace GitOpsKafka.Clients.Kubernetes.Access;
 
 /// <summary>
 /// Finds and merges kubeconfig files as kubectl does, but never falls back to localhost:8080.

@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
-
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes.Applying;
 
 /// <summary>
 /// Navigates the <c>fieldsV1</c> sets of several field managers at once. A result has one set for each manager that

@@ -1,9 +1,6 @@
 using System.Net;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes.Applying;
 
 /// <summary>
 /// Applies a GitOpsKafka resource even if that empties an object or a list. Server-side apply alone leaves a null in

@@ -1,9 +1,6 @@
 using System.Net;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes.Applying;
 
 /// <summary>
 /// Does for the status of a GitOpsKafka resource what <see cref="RemovingApplier"/> does for its manifest. Server-side

@@ -1,9 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes.Applying;
 
 /// <summary>
 /// The status that a server-side apply is meant to produce: the desired fields, and the fields of the other writers of

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes.Watching;
 
 /// <summary>
 /// Wakes the callers that wait for the next change. Changes that occur while no caller waits are coalesced. Each waiter

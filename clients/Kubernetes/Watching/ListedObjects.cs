@@ -1,10 +1,7 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes.Watching;
 
 /// <summary>
 /// Copies the objects of lists and watch events, which the caches keep, out of their pooled documents. The copy of a

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes.Watching;
 
 /// <summary>Lists the objects of the <see cref="OptionalTypes"/> for readers that have no watch cache.</summary>
 public static class OptionalObjects

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes.Watching;
 
 /// <summary>
 /// The cache of one of the <see cref="OptionalTypes"/>, which starts when a Service needs it. Thread-safe.

@@ -1,10 +1,7 @@
 using System.Net;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes.Watching;
 
 /// <summary>
 /// Keeps the objects of one namespace, or of all namespaces, current in a <see cref="WatchCache"/> with a list followed

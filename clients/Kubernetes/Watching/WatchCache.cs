@@ -1,10 +1,4 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes.Watching;
 
 /// <summary>
 /// Caches the objects of one type. It runs one <see cref="Reflector"/> for each namespace of its scope, because one

@@ -1,11 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes.Watching;
 
 /// <summary>
 /// A set of watch caches. By default it covers everything that planning reads: the GitOpsKafka kinds and the generated

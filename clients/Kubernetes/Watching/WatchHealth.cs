@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes.Watching;
 
 /// <summary>Tracks whether a cache is still in contact with the API server. Thread-safe.</summary>
 internal sealed class WatchHealth(TimeProvider time)

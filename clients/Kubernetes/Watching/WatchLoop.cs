@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Hosting;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes.Watching;
 
 /// <summary>Runs the watch caches for the lifetime of the process.</summary>
 internal sealed class WatchLoop(WatchCaches caches) : BackgroundService

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes.Watching;
 
 /// <summary>Selects the objects of one type that a cache holds. Immutable.</summary>
 /// <param name="Namespace">A namespace or a comma-separated list of namespaces; null for all namespaces.</param>

@@ -1,10 +1,7 @@
 using System.Buffers;
 using System.IO.Pipelines;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Adapters.Kubernetes;
+namespace GitOpsKafka.Clients.Kubernetes.Watching;
 
 /// <summary>Reads the events of a watch response as they arrive, one per line. Not thread-safe.</summary>
 internal sealed class WatchStream(ResourceType type, Stream stream) : IAsyncDisposable

@@ -1,11 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
 
-namespace GitOpsKafka.Observers.Clusters;
+namespace GitOpsKafka.Clients.Observers.Clusters;
 
 /// <summary>Observes the configuration of the running brokers of Kafka clusters.</summary>
 internal sealed class BrokerConfigObserver(IKafkaAdminProvider kafka) : KindObserver<ClusterSettingsView>

@@ -1,13 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
-namespace GitOpsKafka.Observers.Clusters;
+namespace GitOpsKafka.Clients.Observers.Clusters;
 
 /// <summary>Observes the log levels of the brokers and controllers whose role declares some.</summary>
 internal sealed class LogLevelObserver(IKafkaAdminProvider kafka) : KindObserver<LoggersView>

@@ -1,12 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Quotas;
 
-namespace GitOpsKafka.Observers.Clusters;
+namespace GitOpsKafka.Clients.Observers.Clusters;
 
 /// <summary>Observes the quotas of the clusters that declare some.</summary>
 internal class QuotaObserver(IKafkaAdminProvider kafka) : KindObserver<QuotasView>

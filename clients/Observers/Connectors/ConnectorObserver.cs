@@ -1,13 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Kinds.Connectors;
 
-namespace GitOpsKafka.Observers.Connectors;
+namespace GitOpsKafka.Clients.Observers.Connectors;
 
 /// <summary>Observes the connectors of Kafka Connect clusters, with one request for all connectors of each.</summary>
 internal class ConnectorObserver(IConnectApiProvider connects)

@@ -1,11 +1,7 @@
 using System.Net;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Connectors;
 
-namespace GitOpsKafka.Observers.Connectors;
+namespace GitOpsKafka.Clients.Observers.Connectors;
 
 /// <summary>Finds out whether Kafka Connect would accept the connectors that a change writes.</summary>
 internal static class ConnectorPreview

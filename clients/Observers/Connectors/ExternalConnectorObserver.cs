@@ -1,9 +1,6 @@
-using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.ExternalServices;
 
-namespace GitOpsKafka.Observers.Connectors;
+namespace GitOpsKafka.Clients.Observers.Connectors;
 
 /// <summary>Observes the connectors of external Connect clusters.</summary>
 internal sealed class ExternalConnectorObserver(IConnectApiProvider connects) : ConnectorObserver(connects)

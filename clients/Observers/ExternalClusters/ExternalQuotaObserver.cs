@@ -1,10 +1,7 @@
-using GitOpsKafka.Observers.Clusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Observers.Clusters;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 
-namespace GitOpsKafka.Observers.ExternalClusters;
+namespace GitOpsKafka.Clients.Observers.ExternalClusters;
 
 /// <summary>Observes the quotas of the external clusters that declare some.</summary>
 internal sealed class ExternalQuotaObserver(IKafkaAdminProvider kafka) : QuotaObserver(kafka)

@@ -1,16 +1,10 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.Groups;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Observers.Groups;
+namespace GitOpsKafka.Clients.Observers.Groups;
 
 /// <summary>Observes the configuration of the declared groups of Kafka clusters, and previews offset resets.</summary>
 internal class GroupObserver(IKafkaAdminProvider kafka) : KindObserver<GroupConfigsView>

@@ -1,12 +1,6 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Groups;
 
-namespace GitOpsKafka.Observers.Groups;
+namespace GitOpsKafka.Clients.Observers.Groups;
 
 /// <summary>The offsets to which a reset moves a group, as Kafka resolves them now. Immutable.</summary>
 /// <param name="Skipped">The number of offsets that the group no longer reads.</param>

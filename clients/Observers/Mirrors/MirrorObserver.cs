@@ -1,12 +1,8 @@
-using GitOpsKafka.Observers.Connectors;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Observers.Connectors;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Kinds.Mirrors;
 
-namespace GitOpsKafka.Observers.Mirrors;
+namespace GitOpsKafka.Clients.Observers.Mirrors;
 
 /// <summary>Observes the connectors of the KafkaConnects that run a mirror.</summary>
 internal sealed class MirrorObserver(IConnectApiProvider connects) : KindObserver<MirrorConnectorViews>

@@ -1,14 +1,7 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Kinds.ExternalServices;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Observers.Schemas;
+namespace GitOpsKafka.Clients.Observers.Schemas;
 
 /// <summary>
 /// Observes the declared subjects of external registries one by one. The list of all schemas is not used, because a

@@ -1,12 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Observers.Schemas;
+namespace GitOpsKafka.Clients.Observers.Schemas;
 
 /// <summary>Finds out whether a registry would register a schema that is not a version of its subject.</summary>
 /// <param name="versions">The versions of the subject, in ascending order. Empty for a new subject.</param>

@@ -1,12 +1,7 @@
 using System.Runtime.ExceptionServices;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Observers.Schemas;
+namespace GitOpsKafka.Clients.Observers.Schemas;
 
 /// <summary>
 /// Checks once whether a registry has lost recorded schema IDs. A registry assigns IDs in ascending order, so one

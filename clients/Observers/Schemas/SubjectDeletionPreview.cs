@@ -1,11 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Observers.Schemas;
+namespace GitOpsKafka.Clients.Observers.Schemas;
 
 /// <summary>Finds the references that prevent the deletion of a subject.</summary>
 internal static class SubjectDeletionPreview

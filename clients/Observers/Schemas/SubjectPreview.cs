@@ -1,12 +1,7 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Observers.Schemas;
+namespace GitOpsKafka.Clients.Observers.Schemas;
 
 /// <summary>Finds out whether a registry would accept the change of a subject.</summary>
 internal static class SubjectPreview

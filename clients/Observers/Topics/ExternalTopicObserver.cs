@@ -1,12 +1,7 @@
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Observers.Topics;
+namespace GitOpsKafka.Clients.Observers.Topics;
 
 /// <summary>Observes the topics of external clusters. A topic that cannot be read does not hide the others.</summary>
 internal sealed class ExternalTopicObserver(IKafkaAdminProvider kafka) : KindObserver<TopicListing>

@@ -1,14 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Observers.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Observers.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Observers.Topics;
+namespace GitOpsKafka.Clients.Observers.Topics;
 
 /// <summary>Observes the topics of Kafka clusters.</summary>
 internal sealed class TopicObserver(IKafkaAdminProvider kafka)

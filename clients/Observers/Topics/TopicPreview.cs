@@ -1,10 +1,6 @@
-using System.Globalization;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Observers.Topics;
+namespace GitOpsKafka.Clients.Observers.Topics;
 
 /// <summary>Finds out whether Kafka would accept the change of a topic, and how many records are at risk.</summary>
 internal static class TopicPreview

@@ -1,8 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Observers.Topics;
+namespace GitOpsKafka.Clients.Observers.Topics;
 
 /// <summary>
 /// Distinguishes a hidden topic from a deleted one. Kafka lists no topic on which the Describe permission is missing,

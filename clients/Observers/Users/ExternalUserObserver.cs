@@ -1,12 +1,7 @@
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.Users;
 
-namespace GitOpsKafka.Observers.Users;
+namespace GitOpsKafka.Clients.Observers.Users;
 
 /// <summary>Observes the passwords, ACLs and quotas of external clusters, as far as each cluster allows.</summary>
 internal sealed class ExternalUserObserver(IKafkaAdminProvider kafka) : KindObserver<UserListing>

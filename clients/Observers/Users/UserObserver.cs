@@ -1,13 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Users;
 
-namespace GitOpsKafka.Observers.Users;
+namespace GitOpsKafka.Clients.Observers.Users;
 
 /// <summary>Observes the passwords, ACLs and quotas of the users in Kafka clusters.</summary>
 internal sealed class UserObserver(IKafkaAdminProvider kafka)

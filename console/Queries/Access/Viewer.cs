@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Queries.Access;
 

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.EventClusters;
 
 namespace GitOpsKafka.Queries.Audit;
 

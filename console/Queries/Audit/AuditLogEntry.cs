@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Events;
-
 namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>A decoded event and the Kafka record that contains it. Immutable.</summary>

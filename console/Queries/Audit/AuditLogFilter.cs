@@ -1,10 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>Selects a part of the audit log. Immutable.</summary>

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Events;
-
 namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>Verifies the hash chains of an audit log.</summary>

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
-
 namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>A human-readable view of one change in the audit log. Immutable.</summary>

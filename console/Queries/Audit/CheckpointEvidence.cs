@@ -1,6 +1,5 @@
 using System.Net;
-using GitOpsKafka.Adapters.AuditCheckpoints;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.AuditCheckpoints;
 
 namespace GitOpsKafka.Queries.Audit;
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Events;
 
 namespace GitOpsKafka.Queries.Audit;
 

@@ -1,5 +1,4 @@
-using GitOpsKafka.Adapters.AuditCheckpoints;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.AuditCheckpoints;
 
 namespace GitOpsKafka.Queries.Audit;
 

@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Operations;
 
 namespace GitOpsKafka.Queries.Audit;
 

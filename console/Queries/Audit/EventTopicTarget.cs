@@ -1,5 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Clients.PortForwarding;
 
 namespace GitOpsKafka.Queries.Audit;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Events;
-
 namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>

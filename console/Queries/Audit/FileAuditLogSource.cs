@@ -1,6 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
 
 namespace GitOpsKafka.Queries.Audit;
 

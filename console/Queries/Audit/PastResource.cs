@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>Whether a resource existed at a past time, according to the audit log.</summary>

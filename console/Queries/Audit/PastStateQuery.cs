@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>Reconstructs the state of resources at a past time from the audit log.</summary>

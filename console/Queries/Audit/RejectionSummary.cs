@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>

@@ -1,8 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Backups;
+using GitOpsKafka.Core.Kinds.Backups;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Resources;
 

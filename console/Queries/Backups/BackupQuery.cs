@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Resources;
 

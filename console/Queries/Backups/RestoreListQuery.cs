@@ -1,5 +1,5 @@
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Backups;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Resources;
 

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Queries.Charts;
 
 /// <summary>Series of values in consecutive intervals of equal length. Immutable.</summary>

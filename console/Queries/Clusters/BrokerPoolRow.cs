@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Queries.Clusters;
 
 /// <summary>One pool of brokers. The property names are a stable interface. Immutable.</summary>

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Sla;
 

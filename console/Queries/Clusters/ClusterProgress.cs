@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Queries.History;
 
 namespace GitOpsKafka.Queries.Clusters;

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Groups;
 using GitOpsKafka.Queries.History;

@@ -1,6 +1,5 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Live;
 using GitOpsKafka.Queries.Resources;

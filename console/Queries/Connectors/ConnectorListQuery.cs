@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Core.Kinds.Connectors;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Resources;
 

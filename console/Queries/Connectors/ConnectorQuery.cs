@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Kinds.Connectors;
 using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Queries.Connectors;

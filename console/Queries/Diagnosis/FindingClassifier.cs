@@ -1,7 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Queries.Clusters;
 
 namespace GitOpsKafka.Queries.Diagnosis;

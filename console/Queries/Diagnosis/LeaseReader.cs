@@ -1,9 +1,5 @@
 using System.Net;
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Leases;
 using GitOpsKafka.Queries.Sources;
 
 namespace GitOpsKafka.Queries.Diagnosis;

@@ -1,7 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-
 namespace GitOpsKafka.Queries.Diagnosis;
 
 /// <summary>Derives the findings about resources that do not exist from the status of their source. Pure.</summary>

@@ -1,6 +1,4 @@
 using System.Net;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Queries.Diagnosis;
 

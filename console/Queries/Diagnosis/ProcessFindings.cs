@@ -1,8 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Leases;
 using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Queries.Diagnosis;

@@ -1,10 +1,6 @@
 using System.Net;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Sla;
 using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.Resources;
 using GitOpsKafka.Queries.Sources;

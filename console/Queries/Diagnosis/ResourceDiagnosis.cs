@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Sla;
 using GitOpsKafka.Queries.Clusters;
 
 namespace GitOpsKafka.Queries.Diagnosis;

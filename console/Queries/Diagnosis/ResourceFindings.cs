@@ -1,10 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds;
 using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Queries.Diagnosis;

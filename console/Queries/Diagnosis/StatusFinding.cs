@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Queries.Diagnosis;
 

@@ -1,9 +1,7 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Lag;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Lag;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Lag;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Lag;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.KafkaState;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.Lists;

@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Lag;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Lag;
 using GitOpsKafka.Queries.Charts;
 
 namespace GitOpsKafka.Queries.Groups;

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Charts;
 using GitOpsKafka.Queries.Lists;
 

@@ -1,6 +1,5 @@
-using System.Collections.Immutable;
 using System.Runtime.InteropServices;
-using GitOpsKafka.Platform.Lag;
+using GitOpsKafka.Core.Lag;
 using GitOpsKafka.Queries.Charts;
 
 namespace GitOpsKafka.Queries.Groups;

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.History;
 
 /// <summary>One change, as the console shows it. It contains no secret. Immutable.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Queries.History;
 
 /// <summary>How far a change has come. The members are in the order in which they need attention.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Queries.History;
 
 /// <summary>One commit of one source, with the fields that only its own page shows. Immutable.</summary>

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.History;
 
 /// <summary>Selects commits. A null property matches every commit. Immutable.</summary>

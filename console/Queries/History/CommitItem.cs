@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.History;
 
 /// <summary>The result of a commit, derived from the changes that the viewer may see.</summary>

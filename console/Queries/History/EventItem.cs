@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.History;
 
 /// <summary>One record of the audit log, as the console lists it. Immutable.</summary>

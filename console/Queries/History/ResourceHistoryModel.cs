@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.History;
 
 /// <summary>The newest changes of one resource, for the page of that resource. Immutable.</summary>

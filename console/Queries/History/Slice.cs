@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Queries.History;
 
 /// <summary>A part of the results of a search. Immutable.</summary>

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-
 namespace GitOpsKafka.Queries.KafkaState;
 
 /// <summary>What the console has read from one Kafka cluster. Each part can fail on its own. Immutable.</summary>

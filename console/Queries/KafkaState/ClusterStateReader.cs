@@ -1,6 +1,3 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Ports;
-
 namespace GitOpsKafka.Queries.KafkaState;
 
 /// <summary>Reads the state of one cluster with a few sequential requests. Thread-safe.</summary>

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
 namespace GitOpsKafka.Queries.KafkaState;
 
 /// <summary>The sizes in the log directories of a cluster, by broker, topic and partition. Immutable.</summary>

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-
 namespace GitOpsKafka.Queries.KafkaState;
 
 /// <summary>

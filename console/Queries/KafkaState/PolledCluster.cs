@@ -1,4 +1,4 @@
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 
 namespace GitOpsKafka.Queries.KafkaState;
 

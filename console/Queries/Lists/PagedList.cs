@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Queries.Lists;
 
 /// <summary>One page of a list. Immutable.</summary>

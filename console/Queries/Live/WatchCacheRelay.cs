@@ -1,7 +1,5 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Operations;
 using Microsoft.Extensions.Hosting;
 
 namespace GitOpsKafka.Queries.Live;

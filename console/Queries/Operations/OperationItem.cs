@@ -1,6 +1,5 @@
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Operations;
 
 namespace GitOpsKafka.Queries.Operations;
 

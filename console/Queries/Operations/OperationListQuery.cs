@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Queries.Resources;
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Views;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.Live;

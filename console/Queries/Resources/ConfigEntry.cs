@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.Resources;
 
 /// <summary>One configuration key. Values that may be secrets are redacted. Immutable.</summary>

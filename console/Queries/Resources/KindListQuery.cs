@@ -1,6 +1,4 @@
-using System.Globalization;
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 
 namespace GitOpsKafka.Queries.Resources;

@@ -1,8 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.Resources;
 
 /// <summary>A live resource with the values that lists filter and sort by, parsed once. Immutable.</summary>

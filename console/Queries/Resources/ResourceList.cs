@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Lists;
 
 namespace GitOpsKafka.Queries.Resources;

@@ -1,7 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.Resources;
 
 /// <summary>Lists and watches the live resources that match a filter. Thread-safe.</summary>

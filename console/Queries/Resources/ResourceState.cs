@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Queries.Resources;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.History;

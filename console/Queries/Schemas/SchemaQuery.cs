@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Schemas;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Resources;
 

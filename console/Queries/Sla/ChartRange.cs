@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Queries.Sla;
 
 /// <summary>A period that a chart can show. It ends now. Immutable.</summary>

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Sla;
 using GitOpsKafka.Queries.Charts;
 
 namespace GitOpsKafka.Queries.Sla;

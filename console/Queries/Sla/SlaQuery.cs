@@ -1,6 +1,5 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Sla;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Resources;
 

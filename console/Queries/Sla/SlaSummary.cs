@@ -1,5 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Sla;
 using GitOpsKafka.Queries.Charts;
 
 namespace GitOpsKafka.Queries.Sla;

@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.Sources;
 
 /// <summary>A live resource, or the reconciler's own repository in the form of a source. Immutable.</summary>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Queries.Resources;
 

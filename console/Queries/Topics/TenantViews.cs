@@ -1,8 +1,6 @@
-using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Lag;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Lag;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.Resources;

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.Topics;
 
 /// <summary>

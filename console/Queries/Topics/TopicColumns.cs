@@ -1,5 +1,5 @@
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Lag;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Lag;
 using GitOpsKafka.Queries.KafkaState;
 
 namespace GitOpsKafka.Queries.Topics;

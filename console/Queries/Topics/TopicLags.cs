@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.Lag;
+using GitOpsKafka.Core.Lag;
 
 namespace GitOpsKafka.Queries.Topics;
 

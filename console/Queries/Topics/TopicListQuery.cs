@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Topics;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Groups;
 using GitOpsKafka.Queries.KafkaState;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Queries.Topics;
 
 /// <summary>Whether a principal may perform one operation on a topic, and from which addresses. Immutable.</summary>

@@ -1,7 +1,3 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
 namespace GitOpsKafka.Queries.Topics;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.Usage;
 
 /// <summary>The use of one cluster by its teams. A null value is unknown, or does not apply. Immutable.</summary>

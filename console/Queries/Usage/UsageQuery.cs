@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Topics;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.KafkaState;
 using GitOpsKafka.Queries.Lists;

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.BackupProtocol;
 
 namespace GitOpsKafka.Queries.Usage;
 

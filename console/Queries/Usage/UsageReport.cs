@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Topics.Policies;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Topics.Policies;
+using GitOpsKafka.Core.Policies;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Resources;
 using GitOpsKafka.Queries.Topics;

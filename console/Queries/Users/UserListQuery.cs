@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Resources;
 

@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rotations;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Logins;
+using GitOpsKafka.Core.Kinds.Users.Rotations;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.KafkaState;
 using GitOpsKafka.Queries.Lists;

@@ -1,6 +1,4 @@
-using System.Collections.Concurrent;
 using System.Threading.Channels;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Ui.Hosting;
 using Microsoft.Extensions.Hosting;

@@ -1,6 +1,4 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Ui.Hosting;
 using Microsoft.Extensions.Options;

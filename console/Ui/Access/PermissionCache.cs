@@ -1,6 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Ui.Hosting;
 using GitOpsKafka.Ui.Login;

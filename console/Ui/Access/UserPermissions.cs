@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using GitOpsKafka.Queries.Access;
 
 namespace GitOpsKafka.Ui.Access;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text;
 using GitOpsKafka.Queries.Charts;
 
 namespace GitOpsKafka.Ui.Charts;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using GitOpsKafka.Queries.Charts;
 
 namespace GitOpsKafka.Ui.Charts;

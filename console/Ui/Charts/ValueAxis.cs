@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Queries.Charts;
 
 namespace GitOpsKafka.Ui.Charts;

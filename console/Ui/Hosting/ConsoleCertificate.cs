@@ -1,6 +1,6 @@
 using System.Net.Security;
 using System.Security.Cryptography;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 

@@ -1,8 +1,9 @@
 using System.Net;
 using System.Net.Security;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Clients.Hosting;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Ui.Access;
 using GitOpsKafka.Ui.Login;

@@ -1,5 +1,5 @@
 using System.Net;
-using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Ui.Hosting;

@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Clients.Hosting;
+using GitOpsKafka.Clients.Kafka;
 using GitOpsKafka.Ui.Login;
 
 namespace GitOpsKafka.Ui.Hosting;

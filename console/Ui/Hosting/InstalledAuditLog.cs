@@ -1,6 +1,5 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Core.EventClusters;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Resources;

@@ -2,7 +2,7 @@ using System.Buffers.Text;
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Clients.Hosting;
 using GitOpsKafka.Ui.Views;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

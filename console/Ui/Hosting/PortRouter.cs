@@ -1,5 +1,5 @@
 using System.Net;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Clients.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Options;
 

@@ -1,8 +1,5 @@
 using System.Buffers.Text;
-using System.Collections.Immutable;
-using System.Text.Json;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Objects;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Ui.Login;

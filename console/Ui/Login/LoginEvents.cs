@@ -1,4 +1,3 @@
-using System.Globalization;
 using GitOpsKafka.Ui.Hosting;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;

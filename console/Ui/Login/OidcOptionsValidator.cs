@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Ui.Login;

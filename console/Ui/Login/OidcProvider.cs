@@ -1,4 +1,4 @@
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 using Microsoft.Extensions.Options;
 using Microsoft.IdentityModel.Protocols;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;

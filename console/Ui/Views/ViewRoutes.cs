@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Backups;
 using GitOpsKafka.Queries.Clusters;

@@ -1,4 +1,6 @@
-namespace GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
+
+namespace GitOpsKafka.Core.Balancing.Goals;
 
 /// <summary>Finds two replicas to swap so that the disk usage of both brokers gets closer to their shares.</summary>
 internal static class ByteExchange

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing.Goals;
 
 /// <summary>Computes how many bytes each broker should hold.</summary>
 internal static class ByteShares

@@ -1,4 +1,6 @@
-namespace GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
+
+namespace GitOpsKafka.Core.Balancing.Goals;
 
 /// <summary>
 /// Brings disk usage within the tolerance by swapping large replicas for small ones. Replica counts do not become less

@@ -1,4 +1,6 @@
-namespace GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
+
+namespace GitOpsKafka.Core.Balancing.Goals;
 
 /// <summary>
 /// The goals that swap the leaders of two partitions. Each broker leads as many partitions as before, and no data is

@@ -1,4 +1,6 @@
-namespace GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
+
+namespace GitOpsKafka.Core.Balancing.Goals;
 
 /// <summary>
 /// A graph with an edge from each broker to the brokers that can take over leadership from it, because they hold a

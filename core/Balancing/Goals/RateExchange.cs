@@ -1,6 +1,6 @@
-using System.Collections.Immutable;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing.Goals;
 
 /// <summary>
 /// Finds two partitions whose leaders can be swapped so that the write rates of both brokers get closer to their share.

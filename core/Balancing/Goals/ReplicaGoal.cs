@@ -1,4 +1,6 @@
-namespace GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
+
+namespace GitOpsKafka.Core.Balancing.Goals;
 
 /// <summary>
 /// Gives every broker its share of the replicas. Each move goes from a broker above its share to one below, so no move

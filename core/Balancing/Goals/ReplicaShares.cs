@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing.Goals;
 
 /// <summary>
 /// Computes how many replicas each broker should hold: the same number as the others, as far as the racks allow. If

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing.Moves;
 
 /// <summary>An effect that moves replicas between brokers.</summary>
 public interface IReplicaMoveEffect

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing.Moves;
 
 /// <summary>Selects batches of moves that are small enough to throttle and to cancel. Pure.</summary>
 public static class MoveBatches

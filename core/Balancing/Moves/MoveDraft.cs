@@ -1,4 +1,6 @@
-namespace GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing.Goals;
+
+namespace GitOpsKafka.Core.Balancing.Moves;
 
 /// <summary>The mutable plan that the goals work on. Not thread-safe.</summary>
 internal sealed class MoveDraft

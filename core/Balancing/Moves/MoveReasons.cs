@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing.Moves;
 
 /// <summary>
 /// The human-readable reasons for moves. The figures describe the state before the plan, so that all moves for one

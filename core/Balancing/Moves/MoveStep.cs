@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing.Moves;
 
 /// <summary>
 /// The next step in applying a move plan. It is derived from the reassignments in progress, so a worker can be killed

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Balancing;
+namespace GitOpsKafka.Core.Balancing.Moves;
 
 /// <summary>The remaining work of the moves that are in progress or not yet started. Immutable.</summary>
 /// <param name="Partitions">The number of partitions that copy data.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts.Connecting;
 
 /// <summary>The name of an AWS region, such as <c>eu-west-1</c>.</summary>
 public static class AwsRegion

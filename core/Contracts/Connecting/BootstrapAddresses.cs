@@ -1,6 +1,4 @@
-using System.Globalization;
-
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts.Connecting;
 
 /// <summary>Parses a comma-separated list of <c>host:port</c> addresses. Pure.</summary>
 public static class BootstrapAddresses

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts.Connecting;
 
 /// <summary>
 /// Thrown when a connection to Kafka cannot be resolved or opened. The message contains no credentials.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts.Connecting;
 
 /// <summary>Why a connection to Kafka failed. The names are suitable as the reasons of conditions.</summary>
 public enum ConnectionFailure

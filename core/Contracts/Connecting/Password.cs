@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts.Connecting;
 
 /// <summary>
 /// A password that is redacted in its string form. Only <see cref="Reveal"/> returns the text. Immutable.

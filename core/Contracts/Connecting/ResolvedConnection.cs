@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts.Connecting;
 
 /// <summary>
 /// The address of a Kafka cluster with the certificates and credentials for it. Two instances are equal unless one of

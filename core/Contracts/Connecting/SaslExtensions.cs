@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts.Connecting;
 
 /// <summary>
 /// The extensions that a client sends with an OAUTHBEARER token, compared by value. Immutable. Source: KIP-342 and

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts.Connecting;
 
 /// <summary>A SASL mechanism with its credentials. Immutable. Its string form is the name of the mechanism.</summary>
 public abstract record SaslSettings

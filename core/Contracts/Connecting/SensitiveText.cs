@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts.Connecting;
 
 /// <summary>
 /// A password, key or token that is compared by value and redacted in its string and JSON forms. Immutable.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Contracts;
+namespace GitOpsKafka.Core.Contracts.Connecting;
 
 /// <summary>The certificates of a TLS client. Immutable. Its string form contains no key.</summary>
 public sealed record TlsSettings

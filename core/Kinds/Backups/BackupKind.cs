@@ -1,16 +1,11 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Backups.Rules;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.FollowUps;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Backups.Rules;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Planning.FollowUps;
 
-namespace GitOpsKafka.Platform.Kinds.Backups;
+namespace GitOpsKafka.Core.Kinds.Backups;
 
 /// <summary>The definition of <see cref="KafkaBackup"/>, a continuous backup of a cluster.</summary>
 public sealed class BackupKind : BackupPodsKind<KafkaBackup>

@@ -1,14 +1,9 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.FollowUps;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Planning.FollowUps;
+using GitOpsKafka.Core.Rules.General;
 
-namespace GitOpsKafka.Platform.Kinds.Backups;
+namespace GitOpsKafka.Core.Kinds.Backups;
 
 /// <summary>The base class of the definitions of the kinds that run backup pods or restore pods.</summary>
 /// <inheritdoc cref="KindDefinition{TResource}"/>

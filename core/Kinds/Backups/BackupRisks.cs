@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Platform.Kinds.Backups;
+namespace GitOpsKafka.Core.Kinds.Backups;
 
 /// <summary>Rates the changes of backups and restores. Pure.</summary>
 internal static class BackupRisks

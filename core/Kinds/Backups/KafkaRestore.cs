@@ -1,9 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Platform.Kinds.Backups;
+namespace GitOpsKafka.Core.Kinds.Backups;
 
 /// <summary>A restore from a backup, which runs once. Immutable.</summary>
 [Description("A restore of topics and consumer group offsets from a backup. It runs once.")]

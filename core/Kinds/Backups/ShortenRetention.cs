@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Platform.Kinds.Backups;
+namespace GitOpsKafka.Core.Kinds.Backups;
 
 /// <summary>Lets a backup apply its retention to the checkpoints of an earlier KafkaBackup. Immutable.</summary>
 public sealed record ShortenRetention(string Retention) : Effect

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds.Backups;
+namespace GitOpsKafka.Core.Kinds.Backups;
 
 /// <summary>
 /// Requests a checkpoint before a deletion, and waits for it for a limited time. The name is stored in events, so it

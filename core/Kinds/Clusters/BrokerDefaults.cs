@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters;
 
 /// <summary>
 /// The values that replace Kafka's unsafe defaults if <c>spec.config</c> omits them. See decision 0020. Pure.

@@ -1,8 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters;
 
 /// <summary>Configures a group of brokers that differ from those in <c>spec.brokers</c>. Immutable.</summary>
 public sealed record BrokerPoolSpec : NodeRole

@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Rules;
-using static GitOpsKafka.Platform.Balancing.ScalingText;
+using GitOpsKafka.Core.Balancing;
+using static GitOpsKafka.Core.Balancing.ScalingText;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters;
 
 /// <summary>Describes the replica moves and restarts of a cluster, each in one line. Pure.</summary>
 internal static class ClusterEffectText

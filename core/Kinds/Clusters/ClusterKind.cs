@@ -1,32 +1,29 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Growth;
-using GitOpsKafka.Platform.Kinds.Clusters.Healing;
-using GitOpsKafka.Platform.Kinds.Clusters.Migration;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
-using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Replication;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Kinds.Clusters.Rules;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.FollowUps;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.General;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Growth;
+using GitOpsKafka.Core.Kinds.Clusters.Healing;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
+using GitOpsKafka.Core.Kinds.Clusters.Migration;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Quorums;
+using GitOpsKafka.Core.Kinds.Clusters.Quotas;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Replication;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
+using GitOpsKafka.Core.Kinds.Clusters.Rules;
+using GitOpsKafka.Core.Kinds.Clusters.Rules.Access;
+using GitOpsKafka.Core.Kinds.Clusters.Rules.Sizing;
+using GitOpsKafka.Core.Kinds.Clusters.Scaling;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
+using GitOpsKafka.Core.Kinds.Clusters.Volumes;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Core.Planning.FollowUps;
+using GitOpsKafka.Core.Policies;
+using GitOpsKafka.Core.Rendering;
+using GitOpsKafka.Core.Rules.General;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters;
 
 /// <summary>The definition of <see cref="KafkaCluster"/>, the brokers and controllers of one Kafka cluster.</summary>
 public sealed class ClusterKind

@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters;
 
 /// <summary>
 /// Resolves the effective settings of a cluster: the configured value, or else that of <see cref="BrokerDefaults"/>, or

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Replication;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Kinds.Clusters.Replication;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters;
 
 /// <summary>Reads single fields of a live <see cref="KafkaClusterStatus"/>.</summary>
 public static class ClusterStatusExtensions

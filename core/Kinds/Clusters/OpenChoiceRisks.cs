@@ -1,8 +1,8 @@
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Kinds.Clusters.Rules;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
+using GitOpsKafka.Core.Kinds.Clusters.Rules;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters;
 
 /// <summary>Rates a change that makes a cluster ephemeral or opens it. Pure.</summary>
 internal static class OpenChoiceRisks

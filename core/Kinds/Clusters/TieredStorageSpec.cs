@@ -1,8 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters;
 
 /// <summary>Configures the plugin that keeps old segments in remote storage (KIP-405). Immutable.</summary>
 public sealed record TieredStorageSpec

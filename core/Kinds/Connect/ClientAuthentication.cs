@@ -1,10 +1,9 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Connections;
 
-namespace GitOpsKafka.Platform.Kinds.Connect;
+namespace GitOpsKafka.Core.Kinds.Connect;
 
 /// <summary>Configures how Connect workers authenticate to an external Kafka cluster. Immutable.</summary>
 public sealed record ClientAuthentication

@@ -1,17 +1,12 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Connect.Rendering;
-using GitOpsKafka.Platform.Kinds.Connect.Rules;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.FollowUps;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Connect.Rendering;
+using GitOpsKafka.Core.Kinds.Connect.Rules;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Planning.FollowUps;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Connect;
+namespace GitOpsKafka.Core.Kinds.Connect;
 
 /// <summary>The definition of <see cref="KafkaConnect"/>, a group of Kafka Connect workers.</summary>
 public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>, IHeldKind

@@ -1,13 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Connect.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Kinds.Connect.Rendering;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Connect;
+namespace GitOpsKafka.Core.Kinds.Connect;
 
 /// <summary>Plans one Kafka Connect cluster: the KafkaConnect resource and its generated objects.</summary>
 internal static class ConnectPlanning

@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Connect.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Connect.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Connect;
+namespace GitOpsKafka.Core.Kinds.Connect;
 
 /// <summary>Computes the status of a KafkaConnect from the observed state. Pure.</summary>
 public static class ConnectStatus

@@ -1,9 +1,8 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Connect;
+namespace GitOpsKafka.Core.Kinds.Connect;
 
 /// <summary>
 /// Rates a change of the configuration of a connector. A cause never contains a configured value, which may be a

@@ -1,9 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Connect;
+namespace GitOpsKafka.Core.Kinds.Connect;
 
 /// <summary>A plugin that Kafka Connect pods download at startup. Immutable.</summary>
 public sealed record FetchedPlugin

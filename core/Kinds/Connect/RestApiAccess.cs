@@ -1,8 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
-namespace GitOpsKafka.Platform.Kinds.Connect;
+namespace GitOpsKafka.Core.Kinds.Connect;
 
 /// <summary>Determines who may call the REST API of Connect workers, which has no authentication. Immutable.</summary>
 public sealed record RestApiAccess

@@ -1,10 +1,9 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Kinds.ExternalServices;
 
-namespace GitOpsKafka.Platform.Kinds.Connectors;
+namespace GitOpsKafka.Core.Kinds.Connectors;
 
 /// <summary>References a Connect cluster of either kind. Immutable.</summary>
 public sealed record ConnectRef : IReference

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Connectors;
+namespace GitOpsKafka.Core.Kinds.Connectors;
 
 /// <summary>
 /// An effect on a connector. The name of each case is stored in events, so it must not change. A closed hierarchy.

@@ -1,18 +1,12 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Connectors.Rules;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Kinds.ExternalServices.Rules;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Kinds.Connectors.Rules;
+using GitOpsKafka.Core.Kinds.ExternalServices;
+using GitOpsKafka.Core.Kinds.ExternalServices.Rules;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Core.Rendering;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Kinds.Connectors;
+namespace GitOpsKafka.Core.Kinds.Connectors;
 
 /// <summary>The definition of <see cref="KafkaConnector"/>, a connector in Kafka Connect.</summary>
 public sealed class ConnectorKind : ServerObjectKind<KafkaConnector>, ILocallyPlannedKind, IHeldKind, ITenantKind

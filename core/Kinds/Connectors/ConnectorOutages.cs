@@ -1,10 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Platform.Kinds.Connectors;
+namespace GitOpsKafka.Core.Kinds.Connectors;
 
 /// <summary>
 /// Computes the status of a KafkaConnector while its Connect cluster does not respond, and afterward. The conditions of

@@ -1,14 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Rendering;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Connectors;
+namespace GitOpsKafka.Core.Kinds.Connectors;
 
 /// <summary>
 /// Plans one connector: the KafkaConnector resource and, if the Connect workers responded, the connector in Kafka
@@ -184,11 +177,7 @@ internal static class ConnectorPlanning
             ),
             ConnectorEffect.SetConnectorState =>
             [
-                Comparison.Delta(
-                    "connect.state",
-                    view!.State,
-                    GitOpsKafka.Platform.Rules.Print.EnumValue(connector.Spec.State)
-                ),
+                Comparison.Delta("connect.state", view!.State, Core.Rules.Print.EnumValue(connector.Spec.State)),
             ],
             _ => [],
         };

@@ -1,10 +1,7 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Connectors;
+namespace GitOpsKafka.Core.Kinds.Connectors;
 
 /// <summary>Relates the restart annotation of a connector or a mirror to its <see cref="KafkaOperation"/>. Pure.</summary>
 public sealed class ConnectorRestarts() : OperationType(Type)

@@ -1,11 +1,8 @@
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Connectors;
+namespace GitOpsKafka.Core.Kinds.Connectors;
 
 /// <summary>Rates what a change of a connector means for the records that it copies. Pure.</summary>
 public static class ConnectorRisks

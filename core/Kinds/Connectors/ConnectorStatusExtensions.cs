@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Platform.Kinds.Connectors;
+namespace GitOpsKafka.Core.Kinds.Connectors;
 
 /// <summary>Reads single fields of a live <see cref="KafkaConnectorStatus"/>.</summary>
 public static class ConnectorStatusExtensions

@@ -1,12 +1,8 @@
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Platform.Kinds.Connectors;
+namespace GitOpsKafka.Core.Kinds.Connectors;
 
 /// <summary>Relates the request in <c>spec.offsets</c> to its <see cref="KafkaOperation"/>. Pure.</summary>
 public sealed class OffsetRequests() : OperationType<OffsetRequest>(Type)

@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Connectors;
+namespace GitOpsKafka.Core.Kinds.Connectors;
 
 /// <summary>
 /// Implements <c>spec.preservedConfig</c>. The values of these keys are in no plan. A worker reads them from Kafka

@@ -1,9 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+namespace GitOpsKafka.Core.Kinds.ExternalClusters;
 
 /// <summary>Adds the members of this module to the generic types, and reads the identities of a cluster.</summary>
 public static class ExternalClusterExtensions

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Formats.Asn1;
-using System.Text;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+namespace GitOpsKafka.Core.Kinds.ExternalClusters;
 
 /// <summary>
 /// The subject of a certificate as Java's <c>X500Principal.getName()</c> formats it, which is Kafka's default

@@ -1,9 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+namespace GitOpsKafka.Core.Kinds.ExternalClusters;
 
 /// <summary>References a cluster of either kind in the same namespace. Immutable.</summary>
 public sealed record LocalClusterRef : IReference

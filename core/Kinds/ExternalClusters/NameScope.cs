@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+namespace GitOpsKafka.Core.Kinds.ExternalClusters;
 
 /// <summary>The names whose changes are reported. Immutable.</summary>
 /// <param name="Prefixes">The prefixes from <c>spec.ownership</c>; null for all names.</param>

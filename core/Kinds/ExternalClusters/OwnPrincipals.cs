@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+namespace GitOpsKafka.Core.Kinds.ExternalClusters;
 
 /// <summary>
 /// Derives the principal of GitOpsKafka from its credentials, because Kafka has no request that reports it. Pure.

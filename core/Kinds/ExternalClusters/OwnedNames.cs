@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+namespace GitOpsKafka.Core.Kinds.ExternalClusters;
 
 /// <summary>The names that GitOpsKafka may manage on a cluster that others share. Immutable.</summary>
 public sealed record OwnedNames

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+namespace GitOpsKafka.Core.Kinds.ExternalClusters;
 
 /// <summary>What happens when an object that no resource declares changes on an external server.</summary>
 public enum UndeclaredChangePolicy

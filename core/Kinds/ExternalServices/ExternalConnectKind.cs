@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Kinds.ExternalServices;
+namespace GitOpsKafka.Core.Kinds.ExternalServices;
 
 /// <summary>The definition of <see cref="ExternalKafkaConnect"/>.</summary>
 public sealed class ExternalConnectKind : ExternalServiceKind<ExternalKafkaConnect>

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalServices;
+namespace GitOpsKafka.Core.Kinds.ExternalServices;
 
 /// <summary>The definition of <see cref="ExternalSchemaRegistry"/>.</summary>
 public sealed class ExternalRegistryKind : ExternalServiceKind<ExternalSchemaRegistry>, IPolicyOwnerKind

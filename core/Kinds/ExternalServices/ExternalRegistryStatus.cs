@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalServices;
+namespace GitOpsKafka.Core.Kinds.ExternalServices;
 
 /// <summary>The status of an <see cref="ExternalSchemaRegistry"/>. Immutable.</summary>
 public sealed record ExternalRegistryStatus : ExternalServiceStatus

@@ -1,15 +1,11 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Connections;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalServices;
+namespace GitOpsKafka.Core.Kinds.ExternalServices;
 
 /// <summary>A schema registry or Connect cluster that GitOpsKafka does not run. Immutable.</summary>
 public abstract record ExternalService : Resource, IServerResource, IExternalServer

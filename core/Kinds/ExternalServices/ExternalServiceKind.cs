@@ -1,13 +1,7 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Kinds.ExternalServices.Rules;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Connections;
+using GitOpsKafka.Core.Kinds.ExternalServices.Rules;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalServices;
+namespace GitOpsKafka.Core.Kinds.ExternalServices;
 
 /// <summary>What the definitions of external registries and Connect clusters share. See decision 0058.</summary>
 public abstract class ExternalServiceKind<TService>(string plural)

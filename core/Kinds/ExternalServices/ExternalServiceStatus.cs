@@ -1,9 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Platform.Kinds.ExternalServices;
+namespace GitOpsKafka.Core.Kinds.ExternalServices;
 
 /// <summary>The status of an external registry or Connect cluster. Immutable.</summary>
 public record ExternalServiceStatus : ResourceStatus

@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalServices;
+namespace GitOpsKafka.Core.Kinds.ExternalServices;
 
 /// <summary>Checks the Schemas and connectors of a tenant against the grant of their external service. Pure.</summary>
 internal static class ServiceTenants

@@ -1,8 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalServices;
+namespace GitOpsKafka.Core.Kinds.ExternalServices;
 
 /// <summary>Selects the undeclared changes of an external service that are reported. Immutable.</summary>
 public sealed record ServiceUndeclaredChanges

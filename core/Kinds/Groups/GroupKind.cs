@@ -1,17 +1,11 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.General;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.ExternalClusters.Rules;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Core.Rules.General;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Kinds.Groups;
+namespace GitOpsKafka.Core.Kinds.Groups;
 
 /// <summary>The definition of <see cref="KafkaGroup"/>. See decision 0077.</summary>
 public sealed class GroupKind : ServerObjectKind<KafkaGroup>, ITenantKind, IProfiledKind, IHeldKind

@@ -1,11 +1,7 @@
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Platform.Kinds.Groups;
+namespace GitOpsKafka.Core.Kinds.Groups;
 
 /// <summary>Relates the offset reset of a KafkaGroup to its <see cref="KafkaOperation"/>. Pure.</summary>
 public sealed class GroupResets() : OperationType<OffsetReset>(Type)

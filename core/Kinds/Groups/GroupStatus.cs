@@ -1,9 +1,6 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Platform.Kinds.Groups;
+namespace GitOpsKafka.Core.Kinds.Groups;
 
 /// <summary>Computes the status of a KafkaGroup. Pure.</summary>
 public static class GroupStatus

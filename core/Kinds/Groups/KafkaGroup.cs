@@ -1,10 +1,9 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 
-namespace GitOpsKafka.Platform.Kinds.Groups;
+namespace GitOpsKafka.Core.Kinds.Groups;
 
 /// <summary>A consumer group, share group or streams group in a Kafka cluster. Immutable.</summary>
 [Description("The configuration of a consumer, share or streams group, and one-time resets of its offsets.")]

@@ -1,10 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Globalization;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
 
-namespace GitOpsKafka.Platform.Kinds.Groups;
+namespace GitOpsKafka.Core.Kinds.Groups;
 
 /// <summary>A one-time change of the offsets of a group. Immutable.</summary>
 public sealed record OffsetReset

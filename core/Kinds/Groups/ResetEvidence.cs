@@ -1,7 +1,4 @@
-using System.Text;
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Platform.Kinds.Groups;
+namespace GitOpsKafka.Core.Kinds.Groups;
 
 /// <summary>
 /// Finds out from a group's offsets whether an interrupted reset reached Kafka. The numbers alone do not show that,

@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Rules;
 
-namespace GitOpsKafka.Platform.Kinds.Groups;
+namespace GitOpsKafka.Core.Kinds.Groups;
 
 /// <summary>The state that the record of a started reset holds. Immutable.</summary>
 public sealed record ResetRecord(string Id, ImmutableArray<OffsetMove> Moves, bool IsShareGroup)

@@ -1,10 +1,9 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace;
+namespace GitOpsKafka.Core.Kinds.Karapace;
 
 /// <summary>
 /// The spec fields that the HTTP services of a cluster share: schema registries and REST proxies. Immutable.

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Platform.Kinds.Karapace;
+namespace GitOpsKafka.Core.Kinds.Karapace;
 
 /// <summary>Rates what a new manifest of a schema registry or a REST proxy means for its clients. Pure.</summary>
 internal static class HttpServiceRisks

@@ -1,7 +1,6 @@
 using System.ComponentModel;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace;
+namespace GitOpsKafka.Core.Kinds.Karapace;
 
 /// <summary>The status fields that schema registries and REST proxies share. Immutable.</summary>
 public abstract record HttpServiceStatus : StatelessPodsStatus

@@ -1,10 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Kinds.Karapace.Rules;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Karapace.Rendering;
+using GitOpsKafka.Core.Kinds.Karapace.Rules;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace;
+namespace GitOpsKafka.Core.Kinds.Karapace;
 
 /// <summary>
 /// Blocks a schema registry, schema or REST proxy that cannot run as specified. Such a resource can exist if the

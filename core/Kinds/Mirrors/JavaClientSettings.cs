@@ -1,14 +1,12 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Kinds.Connect.Rendering;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rendering;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Connections;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Kinds.Connect.Rendering;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Mirrors;
+namespace GitOpsKafka.Core.Kinds.Mirrors;
 
 /// <summary>
 /// Builds the settings with which MirrorMaker's Java clients connect to a cluster. The results contain credentials.

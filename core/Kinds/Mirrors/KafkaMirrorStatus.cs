@@ -1,9 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Mirrors;
+namespace GitOpsKafka.Core.Kinds.Mirrors;
 
 /// <summary>The status of a <see cref="KafkaMirror"/>. Immutable.</summary>
 public sealed record KafkaMirrorStatus : ResourceStatus

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Mirrors;
+namespace GitOpsKafka.Core.Kinds.Mirrors;
 
 /// <summary>How far the offsets of one source partition are accounted for. It is stored as JSON. Immutable.</summary>
 /// <param name="Next">Each lower offset was copied, has no record, is in a gap, or preceded the mirror.</param>

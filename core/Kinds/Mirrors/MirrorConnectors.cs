@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Kinds.Connectors;
 
-namespace GitOpsKafka.Platform.Kinds.Mirrors;
+namespace GitOpsKafka.Core.Kinds.Mirrors;
 
 /// <summary>
 /// Describes the two connectors of a mirror as KafkaConnector values, so that the code for connectors plans, writes

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Mirrors;
+namespace GitOpsKafka.Core.Kinds.Mirrors;
 
 /// <summary>How MirrorMaker connects to the source and the target of a mirror. Immutable.</summary>
 /// <param name="Settings">The connector settings for both clusters. The values contain credentials.</param>

@@ -1,11 +1,7 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Platform.Kinds.Mirrors;
+namespace GitOpsKafka.Core.Kinds.Mirrors;
 
 /// <summary>
 /// Records how far each partition of a mirror is accounted for, and the gaps that have not been accepted. A worker

@@ -1,7 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Platform.Kinds.Mirrors;
+namespace GitOpsKafka.Core.Kinds.Mirrors;
 
 /// <summary>The offsets of a mirror's partitions in one cluster. Immutable.</summary>
 /// <param name="Partitions">The copied partitions that exist, by their names in the source.</param>

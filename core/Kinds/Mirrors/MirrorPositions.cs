@@ -1,9 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Platform.Kinds.Mirrors;
+namespace GitOpsKafka.Core.Kinds.Mirrors;
 
 /// <summary>The source offsets at which a mirror continues, as Kafka Connect has stored them. Immutable.</summary>
 public sealed class MirrorPositions

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Platform.Kinds.Mirrors;
+namespace GitOpsKafka.Core.Kinds.Mirrors;
 
 /// <summary>How far a mirror has copied records and translated group offsets. Immutable.</summary>
 /// <param name="Position">The sum of the source offsets up to which the partitions have been copied.</param>

@@ -1,8 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Platform.Kinds.Mirrors;
+namespace GitOpsKafka.Core.Kinds.Mirrors;
 
 /// <summary>One observation of a mirror, which <see cref="MirrorLedger"/> compares with the last. Immutable.</summary>
 /// <param name="State">The state of the connector and all its tasks. Null if they differ or have failed.</param>

@@ -1,14 +1,10 @@
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Mirrors;
+namespace GitOpsKafka.Core.Kinds.Mirrors;
 
 /// <summary>
 /// Compares the retention times of the topics of each mirror that a plan affects. Records keep their timestamps, so a

@@ -1,9 +1,7 @@
-using System.Text;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Platform.Kinds.Mirrors;
+namespace GitOpsKafka.Core.Kinds.Mirrors;
 
 /// <summary>
 /// Determines which topics and groups a mirror copies, and what they are called in the target. The connectors and the

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Platform.Kinds.Mirrors;
+namespace GitOpsKafka.Core.Kinds.Mirrors;
 
 /// <summary>
 /// Accounts for the offsets of one partition between two checks. MirrorMaker resumes at its stored position whatever

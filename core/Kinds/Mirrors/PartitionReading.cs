@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Platform.Kinds.Mirrors;
+namespace GitOpsKafka.Core.Kinds.Mirrors;
 
 /// <summary>
 /// The offsets of one copied partition. They must be read in the order of the parameters, so that the target has every

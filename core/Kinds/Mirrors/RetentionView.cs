@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Platform.Kinds.Mirrors;
+namespace GitOpsKafka.Core.Kinds.Mirrors;
 
 /// <summary>The retention of the readable topics of a cluster, by name. Immutable.</summary>
 public sealed record RetentionView(IReadOnlyDictionary<string, TopicRetention> Topics);

@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Schemas.Rules;
-using GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Schemas.Rules;
+using GitOpsKafka.Core.Kinds.Schemas.Rules.Avro;
 
-namespace GitOpsKafka.Platform.Kinds.Schemas;
+namespace GitOpsKafka.Core.Kinds.Schemas;
 
 /// <summary>
 /// The results of a registry's compatibility tests for one schema. A registry tests only under the level that a subject

@@ -1,11 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Schemas;
+namespace GitOpsKafka.Core.Kinds.Schemas;
 
 /// <summary>The schema IDs that one registry and its live Schemas record in their statuses. Immutable.</summary>
 /// <param name="Acceptance">The newest of the registry's <see cref="IdLossAcceptances"/>.</param>

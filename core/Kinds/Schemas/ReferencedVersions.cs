@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Schemas.Rules;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Schemas.Rules;
 
-namespace GitOpsKafka.Platform.Kinds.Schemas;
+namespace GitOpsKafka.Core.Kinds.Schemas;
 
 /// <summary>
 /// Resolves the references that have no version, and so <em>follow</em> the Schema of their subject. The status of that

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds.Schemas;
+namespace GitOpsKafka.Core.Kinds.Schemas;
 
 /// <summary>Adds the members of this module to the generic types.</summary>
 public static class SchemaExtensions

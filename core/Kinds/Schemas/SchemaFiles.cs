@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Schemas.Rules;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Schemas.Rules;
 
-namespace GitOpsKafka.Platform.Kinds.Schemas;
+namespace GitOpsKafka.Core.Kinds.Schemas;
 
 /// <summary>
 /// Replaces <c>spec.schemaFile</c> of a Schema with <c>spec.schema</c>. The planner, the audit log and the cluster see

@@ -1,10 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
 
-namespace GitOpsKafka.Platform.Kinds.Schemas;
+namespace GitOpsKafka.Core.Kinds.Schemas;
 
 /// <summary>
 /// Blocks the Schemas of a registry that has lost schema IDs. Such a registry would assign those IDs again, and

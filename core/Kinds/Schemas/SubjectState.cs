@@ -1,9 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
 
-namespace GitOpsKafka.Platform.Kinds.Schemas;
+namespace GitOpsKafka.Core.Kinds.Schemas;
 
 /// <summary>Everything that the plan of a schema reads besides the resource. Immutable.</summary>
 /// <param name="List">All subjects of the registry; null if its list cannot be trusted.</param>

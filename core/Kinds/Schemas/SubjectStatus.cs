@@ -1,12 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Platform.Kinds.Schemas;
+namespace GitOpsKafka.Core.Kinds.Schemas;
 
 /// <summary>Computes the status of a Schema. Pure.</summary>
 public static class SubjectStatus

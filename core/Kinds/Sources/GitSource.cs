@@ -1,9 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
 
-namespace GitOpsKafka.Platform.Kinds.Sources;
+namespace GitOpsKafka.Core.Kinds.Sources;
 
 /// <summary>A Git repository that the reconciler tracks. Immutable.</summary>
 [Description("A Git repository whose manifests GitOpsKafka applies.")]

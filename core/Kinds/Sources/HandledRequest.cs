@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Kinds.Sources;
+namespace GitOpsKafka.Core.Kinds.Sources;
 
 /// <summary>The result of a request to fetch and reconcile a source immediately. Immutable.</summary>
 public sealed record HandledRequest

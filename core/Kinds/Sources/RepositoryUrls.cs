@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Sources;
+namespace GitOpsKafka.Core.Kinds.Sources;
 
 /// <summary>
 /// Patterns for the URLs that the clone buttons of Git hosts show. The schema, the rules, the admission policy and

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds.Sources;
+namespace GitOpsKafka.Core.Kinds.Sources;
 
 /// <summary>Adds the members of this module to the generic types.</summary>
 public static class SourceExtensions

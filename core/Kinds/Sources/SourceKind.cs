@@ -1,12 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Sources.Rules;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Sources.Rules;
 
-namespace GitOpsKafka.Platform.Kinds.Sources;
+namespace GitOpsKafka.Core.Kinds.Sources;
 
 /// <summary>The definition of <see cref="GitSource"/>, a repository that the reconciler tracks.</summary>
 public sealed class SourceKind : KindDefinition<GitSource>

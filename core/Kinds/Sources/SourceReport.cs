@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Platform.Kinds.Sources;
+namespace GitOpsKafka.Core.Kinds.Sources;
 
 /// <summary>The reconciler's current information about a source that it tracks. Immutable.</summary>
 public sealed record SourceReport

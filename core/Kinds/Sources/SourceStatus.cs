@@ -1,10 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Platform.Kinds.Sources;
+namespace GitOpsKafka.Core.Kinds.Sources;
 
 /// <summary>Computes the status of a GitSource. Pure.</summary>
 public static class SourceStatus

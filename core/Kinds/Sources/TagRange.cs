@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Semver;
 
-namespace GitOpsKafka.Platform.Kinds.Sources;
+namespace GitOpsKafka.Core.Kinds.Sources;
 
 /// <summary>
 /// A range of semantic versions in the syntax of Flux, Argo CD and Helm (https://github.com/Masterminds/semver). The

@@ -1,8 +1,6 @@
 using System.ComponentModel;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
 
-namespace GitOpsKafka.Platform.Kinds.Sources;
+namespace GitOpsKafka.Core.Kinds.Sources;
 
 /// <summary>A resource that is not known to match the active commit. Immutable.</summary>
 public sealed record UnappliedResource

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Platform.Kinds.Topics;
+namespace GitOpsKafka.Core.Kinds.Topics;
 
 /// <summary>Records the ID of a topic that has replaced the one in the status. Immutable.</summary>
 public sealed record AdoptRecreatedTopic(string Topic) : Effect

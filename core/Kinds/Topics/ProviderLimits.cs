@@ -1,9 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Servers;
-
-namespace GitOpsKafka.Platform.Kinds.Topics;
+namespace GitOpsKafka.Core.Kinds.Topics;
 
 /// <summary>
 /// Blocks the topic writes that a managed service does not support through the Kafka protocol. A topic setting is

@@ -1,9 +1,6 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
 
-namespace GitOpsKafka.Platform.Kinds.Topics;
+namespace GitOpsKafka.Core.Kinds.Topics;
 
 /// <summary>
 /// The replication that a managed cluster gives its new topics. The minimum is a setting of each topic, because one for

@@ -1,11 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Topics.Rules;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Kinds.Topics.Rules;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Kinds.Topics;
+namespace GitOpsKafka.Core.Kinds.Topics;
 
 /// <summary>
 /// Compares a tenant's <c>maxPartitions</c> with what Kafka has. The rules count only resources, and a topic can stay

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Balancing.Moves;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Topics;
+namespace GitOpsKafka.Core.Kinds.Topics;
 
 /// <summary>Compares the configuration of a topic with its manifest. Pure.</summary>
 internal static class TopicConfigs

@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Platform.Kinds.Topics;
+namespace GitOpsKafka.Core.Kinds.Topics;
 
 /// <summary>
 /// An effect on a topic. The name of each case is stored in events, so it must not change. A closed hierarchy.

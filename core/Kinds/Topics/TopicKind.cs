@@ -1,22 +1,15 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
-using GitOpsKafka.Platform.Kinds.Topics.Policies;
-using GitOpsKafka.Platform.Kinds.Topics.Rules;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.FollowUps;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.General;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.ExternalClusters.Rules;
+using GitOpsKafka.Core.Kinds.Topics.Policies;
+using GitOpsKafka.Core.Kinds.Topics.Rules;
+using GitOpsKafka.Core.Planning.FollowUps;
+using GitOpsKafka.Core.Policies;
+using GitOpsKafka.Core.Rules.General;
+using GitOpsKafka.Core.Rules.KafkaSettings;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Kinds.Topics;
+namespace GitOpsKafka.Core.Kinds.Topics;
 
 /// <summary>The definition of <see cref="KafkaTopic"/>, a topic in a Kafka cluster.</summary>
 public sealed class TopicKind

@@ -1,16 +1,10 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Rules;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Rules;
 
-namespace GitOpsKafka.Platform.Kinds.Topics;
+namespace GitOpsKafka.Core.Kinds.Topics;
 
 /// <summary>Decides for a worker whether a topic has lost its records, or a write would delete them. Pure.</summary>
 public static class TopicLosses

@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using System.Numerics;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
 
-namespace GitOpsKafka.Platform.Kinds.Topics;
+namespace GitOpsKafka.Core.Kinds.Topics;
 
 /// <summary>Describes what partitions store, for the message of a change that waits for an approval. Pure.</summary>
 public static class TopicRecords

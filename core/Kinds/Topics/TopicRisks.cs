@@ -1,14 +1,9 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics.Rules;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics.Rules;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Topics;
+namespace GitOpsKafka.Core.Kinds.Topics;
 
 /// <summary>
 /// Rates the changes of a topic. It needs the defaults of the cluster, which the plan of a single topic does not read.

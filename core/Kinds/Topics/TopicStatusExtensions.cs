@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Platform.Kinds.Topics;
+namespace GitOpsKafka.Core.Kinds.Topics;
 
 /// <summary>Reads single fields of a live <see cref="KafkaTopicStatus"/>.</summary>
 public static class TopicStatusExtensions

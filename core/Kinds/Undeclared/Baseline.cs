@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 
-namespace GitOpsKafka.Platform.Kinds.Undeclared;
+namespace GitOpsKafka.Core.Kinds.Undeclared;
 
 /// <summary>What a server contained at the last scan. It is stored as JSON. Immutable.</summary>
 /// <param name="Server">The <see cref="ScanScope.Server"/>.</param>

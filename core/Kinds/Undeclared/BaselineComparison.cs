@@ -1,7 +1,7 @@
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 using Fields = System.Collections.Generic.IReadOnlyDictionary<string, string?>;
 
-namespace GitOpsKafka.Platform.Kinds.Undeclared;
+namespace GitOpsKafka.Core.Kinds.Undeclared;
 
 /// <summary>
 /// Compares an inventory with the baseline. A field is reported if it differs, was readable at both scans, and was

@@ -1,9 +1,6 @@
-using System.Globalization;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
 using Fields = System.Collections.Generic.Dictionary<string, string?>;
 
-namespace GitOpsKafka.Platform.Kinds.Undeclared;
+namespace GitOpsKafka.Core.Kinds.Undeclared;
 
 /// <summary>
 /// Collects what one scan has read from a server, as objects with text fields. A part that was not added is unknown.

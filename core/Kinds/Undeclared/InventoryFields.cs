@@ -1,12 +1,6 @@
-using System.Globalization;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Undeclared;
+namespace GitOpsKafka.Core.Kinds.Undeclared;
 
 /// <summary>
 /// Names the fields of the objects in an inventory. Baselines store these names, so another spelling would be reported

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Undeclared;
+namespace GitOpsKafka.Core.Kinds.Undeclared;
 
 /// <summary>A type of object that is read with one request. The names are stored in baselines.</summary>
 public enum InventoryPart

@@ -1,10 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Undeclared;
+namespace GitOpsKafka.Core.Kinds.Undeclared;
 
 /// <summary>The changes of one object that no resource declares. It is stored as JSON. Immutable.</summary>
 /// <param name="Resource">The key of the resource that declares other fields of the object, or null.</param>

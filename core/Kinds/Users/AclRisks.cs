@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users;
 
 /// <summary>Finds the ACL changes that remove access. Pure. Source: StandardAuthorizerData of Kafka.</summary>
 internal static class AclRisks

@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users;
 
 /// <summary>
 /// Blocks the changes of a user that could end the access of GitOpsKafka to an external cluster. A revert in Git could

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users;
 
 /// <summary>The credential that a graceful rotation replaced. Immutable.</summary>
 public sealed record PreviousCredentialStatus

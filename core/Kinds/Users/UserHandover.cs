@@ -1,11 +1,8 @@
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds.Users.Rules;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds.Users.Rules;
 
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users;
 
 /// <summary>Decides how the credential of a user passes to the KafkaUser that takes it over. Pure.</summary>
 public static class UserHandover

@@ -1,8 +1,7 @@
 using System.Security.Cryptography;
-using System.Text;
-using GitOpsKafka.Contracts;
+using GitOpsKafka.Core.Kinds.Users.Logins;
 
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users;
 
 /// <summary>
 /// What must outlive the KafkaUser and the Secret of a principal (decision 0021). It contains no secret. A method that

@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.FollowUps;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Core.Planning.FollowUps;
 
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users;
 
 /// <summary>The records that outlive a KafkaUser.</summary>
 public static class UserOperations

@@ -1,15 +1,10 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Users.Rendering;
-using GitOpsKafka.Platform.Kinds.Users.Rotations;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.Users.Logins;
+using GitOpsKafka.Core.Kinds.Users.Rendering;
+using GitOpsKafka.Core.Kinds.Users.Rotations;
 
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users;
 
 /// <summary>Plans one user: the KafkaUser resource and, if Kafka responded, the user in Kafka.</summary>
 internal static class UserPlanning

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users;
 
 /// <summary>Reads single fields of a live <see cref="KafkaUserStatus"/>.</summary>
 public static class UserStatusExtensions

@@ -1,9 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Revisions;
 
 /// <summary>
 /// Provides the documents of a commit to the rules, as a <see cref="RelatedResourceSet"/> does, and is updated for the

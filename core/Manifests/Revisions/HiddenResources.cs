@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Revisions;
 
 /// <summary>Finds the resources that a skipped document may describe, so that they are not pruned. Pure.</summary>
 internal static class HiddenResources

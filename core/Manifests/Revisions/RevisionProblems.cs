@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Revisions;
 
 /// <summary>
 /// Collects the errors and warnings of a revision from its files, which must be added in the order of their names.

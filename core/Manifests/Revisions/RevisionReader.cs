@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Revisions;
 
 /// <summary>
 /// Combines the files of a commit into one revision, which has either all resources or all errors. Pure: the same input

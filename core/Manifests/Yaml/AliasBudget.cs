@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Yaml;
 
 /// <summary>Counts the values that aliases add to one file. Not thread-safe.</summary>
 internal sealed class AliasBudget(int limit)

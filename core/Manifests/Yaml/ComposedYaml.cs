@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Yaml;
 
 /// <summary>The result of parsing one piece of a YAML file.</summary>
 /// <param name="Roots">Empty if the syntax is broken or a limit is exceeded. Other errors still leave a tree.</param>

@@ -2,7 +2,7 @@ using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 using Sharp = SharpYaml.Events;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Yaml;
 
 /// <summary>
 /// Presents SharpYaml as a YamlDotNet parser. Like kubectl's parser, SharpYaml follows libyaml, so it reads layouts

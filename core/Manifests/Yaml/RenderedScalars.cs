@@ -1,11 +1,7 @@
-using System.Globalization;
-using System.Text;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Yaml;
 
 /// <summary>
 /// Finds the unquoted values that Kustomize or Helm has rewritten before the parser could see them. Whether a tool does

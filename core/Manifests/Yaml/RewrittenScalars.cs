@@ -1,9 +1,8 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.CrdSchemas;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Yaml;
 
 /// <summary>
 /// Finds the unquoted values that lose what their author wrote, because kubectl rewrites them: <c>off</c> to

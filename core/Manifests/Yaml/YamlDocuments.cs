@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Yaml;
 
 /// <summary>
 /// Splits a file at its <c>---</c> lines, so that an error in one document leaves the others readable. This is safe

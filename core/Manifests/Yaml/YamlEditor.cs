@@ -1,12 +1,9 @@
 using System.Buffers;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Resources;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 using YamlDotNet.RepresentationModel;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Yaml;
 
 /// <summary>
 /// Changes values in the text of a YAML or JSON file, and keeps its comments, order, quoting and line endings. Each

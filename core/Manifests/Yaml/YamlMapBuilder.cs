@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Yaml;
 
 /// <summary>
 /// Collects the entries of one object, including those of merge keys (<c>&lt;&lt;</c>). As in kubectl, entries apply in

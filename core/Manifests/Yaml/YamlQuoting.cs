@@ -1,8 +1,6 @@
 using System.Buffers;
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Yaml;
 
 /// <summary>
 /// Formats strings so that every YAML parser, including a YAML 1.1 parser, reads the same string back.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Yaml;
 
 /// <summary>The stable ids of errors in the text itself, which are found before the kind is known.</summary>
 public static class YamlRules

@@ -1,10 +1,6 @@
-using System.Globalization;
-using System.Text;
-using System.Text.Json;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Yaml;
 
 /// <summary>
 /// Resolves plain (unquoted) scalars to the JSON values that kubectl sends. kubectl follows YAML 1.1, so <c>yes</c> is

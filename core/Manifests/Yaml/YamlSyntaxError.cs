@@ -1,6 +1,6 @@
 using YamlDotNet.Core;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Yaml;
 
 /// <summary>
 /// Converts the errors of the YAML parser to our own messages. Positions are relative to the parsed text.

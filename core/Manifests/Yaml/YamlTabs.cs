@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Yaml;
 
 /// <summary>
 /// Finds tabs that are used for indentation. YAML forbids them in block style. Our parser accepts some of them, but

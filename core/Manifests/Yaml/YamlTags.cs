@@ -1,9 +1,8 @@
 using System.Buffers.Text;
-using System.Text;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Yaml;
 
 /// <summary>Applies YAML's standard tags, such as <c>!!str</c> and <c>!!int</c>.</summary>
 internal static class YamlTags

@@ -1,8 +1,6 @@
-using System.Text;
-using System.Text.Json;
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Platform.Manifests;
+namespace GitOpsKafka.Core.Manifests.Yaml;
 
 /// <summary>
 /// Converts JSON to YAML in block style. Keys keep their order, ambiguous strings are quoted, and the same JSON always

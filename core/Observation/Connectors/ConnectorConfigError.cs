@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation.Connectors;
 
 /// <summary>An error from the validation of a connector's configuration. Immutable.</summary>
 /// <param name="Key">The setting that has the error.</param>

@@ -1,6 +1,4 @@
-using System.Text.Json;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation.Connectors;
 
 /// <summary>A position that a connector has stored. The connector defines the fields of both parts. Immutable.</summary>
 public sealed record ConnectorOffset(JsonElement Partition, JsonElement Offset);

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation.Connectors;
 
 public sealed record ConnectorPlugin
 {

@@ -1,8 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation.Connectors;
 
 public sealed record ConnectorTask
 {

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation.Connectors;
 
 /// <summary>A connector as the Connect workers report it. Immutable.</summary>
 /// <param name="Config">The whole configuration, with references in place of secrets.</param>

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation.Principals;
 
 /// <summary>
 /// One rule of Kafka's authorizer for one user, in the form that Kafka stores. An <see cref="Acl"/> has one binding for

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation.Principals;
 
 /// <summary>What one broker knows about a user. Immutable.</summary>
 /// <param name="HasPassword">Whether the user has a SCRAM-SHA-512 credential.</param>

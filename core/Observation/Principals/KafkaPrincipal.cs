@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation.Principals;
 
 /// <summary>
 /// Converts between Kafka's principals and user names. <c>User:anna</c> has the name <c>anna</c>. Some authorizers have

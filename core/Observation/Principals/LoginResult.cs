@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation.Principals;
 
 /// <summary>What a login reveals about the password of a user.</summary>
 public enum LoginResult

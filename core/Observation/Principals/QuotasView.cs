@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation.Principals;
 
 /// <summary>All client quotas of a cluster. Immutable.</summary>
 /// <param name="ClusterId">The ID of the cluster that responded.</param>

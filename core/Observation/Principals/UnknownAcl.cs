@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation.Principals;
 
 /// <summary>
 /// An ACL with a code of a vendor or of a newer Kafka version, which no manifest can specify. The numbers are the codes

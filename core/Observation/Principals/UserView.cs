@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Observation;
+namespace GitOpsKafka.Core.Observation.Principals;
 
 /// <summary>A user as Kafka reports it. Immutable, and compared by content.</summary>
 /// <param name="Iterations">The iteration count of the SCRAM-SHA-512 credential; null if the user has none.</param>

@@ -1,11 +1,7 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Incremental;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Planning.Incremental;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Blocking;
 
 /// <summary>
 /// Plans the start and the end of a <see cref="Hold"/>. A held change applies only the Kubernetes resource and reports

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Blocking;
 
 /// <summary>
 /// The reasons of the blocks that only put the changes of a commit in order. They end without the user's help, so they

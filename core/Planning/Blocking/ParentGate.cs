@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Blocking;
 
 /// <summary>
 /// Blocks the changes of dependents until a change of their parent is applied, if the parent's kind requires that. The

@@ -1,9 +1,6 @@
 using System.Runtime.InteropServices;
-using System.Text.Json;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Rules;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Blocking;
 
 /// <summary>Blocks the changes that the plan policy does not allow. They stay in the plan with their reason.</summary>
 internal static class PolicyGate

@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Blocking;
 
 /// <summary>
 /// A blocked change as the status of a resource reports it. The <c>Blocked</c> condition exists only while a change is

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Identity;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Blocking;
 
 /// <summary>
 /// Finds the blocks that a status still reports although they are resolved, because the change was reverted or is now

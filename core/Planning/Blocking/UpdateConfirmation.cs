@@ -1,10 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Blocking;
 
 /// <summary>
 /// The exchange before an update that cannot be undone. The worker reports a <see cref="ConfirmationRequest"/> in the

@@ -1,8 +1,6 @@
-using System.Text.Json;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Rules;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Blocking;
 
 /// <summary>
 /// Adds the values and the risks of a change to a block whose remedy applies that change, such as a suspension. The

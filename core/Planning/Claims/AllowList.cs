@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Claims;
 
 /// <summary>Compares lists that allow everything while they are empty. Pure.</summary>
 internal static class AllowList

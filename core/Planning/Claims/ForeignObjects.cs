@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Claims;
 
 /// <summary>
 /// Decides whether a live object belongs to something other than the resource that is about to write it. Owners are

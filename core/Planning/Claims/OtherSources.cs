@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Claims;
 
 /// <summary>The desired state of the sources other than the one being planned. Immutable.</summary>
 /// <param name="Revisions">The active revisions, sorted by source.</param>

@@ -1,9 +1,4 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Claims;
 
 /// <summary>
 /// A PVC that a user created, and in which a generated StatefulSet stores data. It gets the label of that StatefulSet,

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Claims;
 
 /// <summary>The topics of one cluster that a resource needs to itself. Immutable.</summary>
 /// <param name="Contains">Returns whether the topic with the given name is claimed.</param>

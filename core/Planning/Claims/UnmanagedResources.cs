@@ -1,12 +1,6 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Claims;
 
 /// <summary>
 /// Handles resources that are not managed by Git, because they were applied with kubectl or another tool. The live

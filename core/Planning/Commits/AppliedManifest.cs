@@ -1,9 +1,6 @@
 using System.ComponentModel;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Commits;
 
 /// <summary>
 /// The record in a status of how the manifest of a resource was applied. A status follows the write of its resource, so

@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Commits;
 
 /// <summary>A commit of a source. Immutable.</summary>
 /// <param name="Source">The key of the source, <c>GitSource/namespace/name</c>.</param>

@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Commits;
 
 /// <summary>
 /// Lets a preview show what follows from the change of a cluster or a user. The pods of a registry, for example, are

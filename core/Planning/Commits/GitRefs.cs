@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Commits;
 
 /// <summary>Interprets the values of <see cref="Commit.Branch"/>. Pure.</summary>
 public static class GitRefs

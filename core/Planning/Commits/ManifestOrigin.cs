@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Commits;
 
 /// <summary>The file from which a resource was last applied, and its pages on the Git host. Immutable.</summary>
 /// <param name="Repository">The clone URL without credentials.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Commits;
 
 /// <summary>A commit that reached the tracked branch through a merge. Immutable.</summary>
 /// <param name="Sha">The commit SHA, as 40 hex digits.</param>

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Commits;
 
 /// <summary>A commit in the history of a revision, and the paths that it changed. Immutable.</summary>
 /// <param name="Commit">The commit. Its sequence number is 0, because only a revision has one.</param>

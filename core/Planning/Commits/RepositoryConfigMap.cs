@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Commits;
 
 /// <summary>
 /// The ConfigMap that represents the repository in the reconciler's configuration, which has no resource of its own.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Commits;
 
 /// <summary>Why a file, folder or document of a source is not read as a manifest.</summary>
 public enum SkipCause

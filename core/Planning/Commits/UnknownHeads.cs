@@ -1,9 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Commits;
 
 /// <summary>Blocks what cannot be undone while the head of a branch, which may revert it, is unknown. Pure.</summary>
 public static class UnknownHeads

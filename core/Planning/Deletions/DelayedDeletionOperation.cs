@@ -1,12 +1,7 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Deletions;
 
 /// <summary>
 /// A deletion that has a deadline. Its input is the annotation <see cref="MetadataKeys.DeleteAt"/>, so a postponement is

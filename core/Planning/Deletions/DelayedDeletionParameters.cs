@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Deletions;
 
 /// <summary>The parameters of a <see cref="DelayedDeletionOperation"/>. Immutable.</summary>
 public sealed record DelayedDeletionParameters

@@ -1,7 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Deletions;
 
 /// <summary>Reads <c>spec.deletionProtection</c>, which has the same meaning for every kind. Pure.</summary>
 public static class DeletionProtection

@@ -1,11 +1,9 @@
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Policies;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Deletions;
 
 /// <summary>
 /// Finds the deletions that must leave Kafka unchanged, because the topic or user is not the resource's to delete. Such

@@ -1,10 +1,7 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Deletions;
 
 /// <summary>An object whose deletion was observed and that has not been recreated. Immutable.</summary>
 /// <param name="Uid">The uid of the deleted object.</param>

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Deletions;
 
 /// <summary>The parameters of a record that removes one name of a deleted user. Immutable.</summary>
 public sealed record PostponedRemoval

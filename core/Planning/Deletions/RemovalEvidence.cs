@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Deletions;
 
 /// <summary>
 /// Shows that a resource is unrelated to a file or submodule whose content is unknown: the source still declared the

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Deletions;
 
 /// <summary>
 /// Plans a resource that is in Git but is being deleted. Nothing can be done until the deletion completes, and then the

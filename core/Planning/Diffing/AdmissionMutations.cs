@@ -1,10 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning.Diffing;
+namespace GitOpsKafka.Core.Planning.Diffing;
 
 /// <summary>
 /// Tracks the changes that mutating admission makes to generated objects, such as an image rewritten to a mirror.

@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Platform.Planning.Diffing;
+namespace GitOpsKafka.Core.Planning.Diffing;
 
 /// <summary>
 /// Finds what an apply removes from those lists of our own kinds that it replaces as a whole, such as the host of one

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Diffing;
 
 /// <summary>Compares one generated object, as it is rendered, with the live object. Immutable.</summary>
 /// <param name="Deltas">The fields that differ from the rendered object.</param>

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-
-namespace GitOpsKafka.Platform.Planning.Diffing;
+namespace GitOpsKafka.Core.Planning.Diffing;
 
 /// <summary>
 /// Collects deltas during a recursive comparison. Each delta is added with at most the last step of its path, and each

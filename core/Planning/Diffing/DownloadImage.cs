@@ -1,9 +1,6 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Platform.Planning.Diffing;
+namespace GitOpsKafka.Core.Planning.Diffing;
 
 /// <summary>
 /// Chooses the image of the <see cref="DownloadContainer"/> of a StatefulSet. The image changes only together with the

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning.Diffing;
+namespace GitOpsKafka.Core.Planning.Diffing;
 
 /// <summary>
 /// Identifies the atomic fields that are compared exactly. They have no server defaults or already contain all of them,

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Diffing;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Diffing;
 
 /// <summary>The differences outside the resource itself, in its generated objects or in Kafka. Immutable.</summary>
 /// <param name="Managers">The field managers that wrote the differing values, as far as they are known.</param>

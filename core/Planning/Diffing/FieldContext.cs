@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Planning.Diffing;
+namespace GitOpsKafka.Core.Planning.Diffing;
 
 /// <summary>
 /// The position within an object, as far as it affects how values are compared and how paths are formatted.

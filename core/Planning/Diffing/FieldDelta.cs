@@ -1,6 +1,4 @@
-using System.Text.Json;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Diffing;
 
 /// <summary>One field that differs. A null value means that the field is absent. Immutable.</summary>
 /// <param name="Path">

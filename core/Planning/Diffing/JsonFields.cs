@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using System.Runtime.InteropServices;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Platform.Planning.Diffing;
+namespace GitOpsKafka.Core.Planning.Diffing;
 
 /// <summary>
 /// Reads JSON without allocating. A field that is null or missing is returned as an undefined element. Thread-safe.

@@ -1,7 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning.Diffing;
+namespace GitOpsKafka.Core.Planning.Diffing;
 
 /// <summary>
 /// Decides whether two values are equivalent in their context, even if they are written differently. Thread-safe.

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Platform.Planning.Diffing;
+namespace GitOpsKafka.Core.Planning.Diffing;
 
 /// <summary>
 /// Formats the steps of a path: <c>.replicas</c> for a field, <c>[log.dirs]</c> for a map key and <c>[name=kafka]</c>

@@ -1,10 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Planning.FollowUps;
+namespace GitOpsKafka.Core.Planning.FollowUps;
 
 /// <summary>
 /// A write that follows from a plan without being one of its effects, because it depends on what a plan cannot read, such

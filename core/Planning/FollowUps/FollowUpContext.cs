@@ -1,8 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning.FollowUps;
+namespace GitOpsKafka.Core.Planning.FollowUps;
 
 /// <summary>What a kind needs to list the <see cref="FollowUp"/>s of one resource. Immutable.</summary>
 /// <param name="Manifest">The desired manifest or, for a resource that Git lacks, the live one.</param>

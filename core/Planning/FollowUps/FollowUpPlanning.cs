@@ -1,11 +1,7 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Platform.Planning.FollowUps;
+namespace GitOpsKafka.Core.Planning.FollowUps;
 
 /// <summary>Lists the <see cref="FollowUp"/>s of a preview. Each kind adds its own. Not thread-safe.</summary>
 public sealed class FollowUpPlanning(Plan plan, Revision revision, ObservedState observed)

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Planning.Incremental;
+namespace GitOpsKafka.Core.Planning.Incremental;
 
 /// <summary>
 /// Plans one source repeatedly, and returns the same plans as <see cref="Planner"/> does with work in progress. It

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Planning.Incremental;
+namespace GitOpsKafka.Core.Planning.Incremental;
 
 /// <summary>
 /// Finds the resources that the next plan of a source must cover. A <em>family</em> is a server and the resources that

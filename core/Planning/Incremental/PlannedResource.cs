@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Planning.Incremental;
+namespace GitOpsKafka.Core.Planning.Incremental;
 
 /// <summary>
 /// The result of planning one desired resource, with the inputs for which it is valid: whether the parent is being

@@ -1,10 +1,7 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.General;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Rules.General;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Live;
 
 /// <summary>
 /// Finds the changes whose result depends on a fact that no manifest has, so that a plan against an assumed state can

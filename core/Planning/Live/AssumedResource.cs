@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Live;
 
 /// <summary>A resource that a plan without a cluster treats as applied and healthy. Immutable.</summary>
 /// <param name="Parent">Null if the resource has no parent, or if the manifests do not contain it.</param>

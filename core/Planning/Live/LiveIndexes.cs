@@ -1,14 +1,10 @@
-using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
 using Snapshot = System.Collections.Immutable.ImmutableDictionary<
-    GitOpsKafka.Platform.Objects.ObjectKey,
-    GitOpsKafka.Platform.Objects.KubeObject
+    GitOpsKafka.Core.Objects.ObjectKey,
+    GitOpsKafka.Core.Objects.KubeObject
 >;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Live;
 
 /// <summary>
 /// Caches the <see cref="ResourceIndex"/> tables and the other summaries of the snapshots of a kind. A table is built

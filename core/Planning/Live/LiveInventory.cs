@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Live;
 
 /// <summary>What a full plan needs to know about all live resources. Neither list is sorted. Immutable.</summary>
 /// <param name="NotInRevision">

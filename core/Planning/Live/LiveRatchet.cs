@@ -1,9 +1,6 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Live;
 
 /// <summary>
 /// Validates desired resources against what has already been applied. A denial that the applied resource has too

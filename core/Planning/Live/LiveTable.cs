@@ -1,16 +1,11 @@
 using System.Buffers;
-using System.Collections.Immutable;
 using System.Runtime.InteropServices;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
 using Entries = System.Collections.Immutable.ImmutableDictionary<
     string,
-    System.Collections.Immutable.ImmutableList<GitOpsKafka.Platform.Objects.ObjectKey>
+    System.Collections.Immutable.ImmutableList<GitOpsKafka.Core.Objects.ObjectKey>
 >;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Live;
 
 /// <summary>
 /// The live resources of one kind, by the key of a <see cref="ResourceIndex"/>. It keeps only their names, and reads

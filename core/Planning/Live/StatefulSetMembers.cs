@@ -1,8 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Live;
 
 /// <summary>
 /// Names the pods and PVCs of a StatefulSet. Pure. Source:

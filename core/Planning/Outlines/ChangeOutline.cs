@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Planning.Outlines;
+namespace GitOpsKafka.Core.Planning.Outlines;
 
 /// <summary>The fields and effects of a change as a plan prints them. Immutable.</summary>
 /// <param name="Fields">The differences to print, which the printer must still redact.</param>

@@ -1,10 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Planning.Outlines;
+namespace GitOpsKafka.Core.Planning.Outlines;
 
 /// <summary>
 /// Separates what the edit of a spec causes from what a change would do anyway, such as reverting drift. It runs the

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Planning.Diffing;
-
-namespace GitOpsKafka.Platform.Planning.Outlines;
+namespace GitOpsKafka.Core.Planning.Outlines;
 
 /// <summary>A field that differs between two specs. A list counts as one field. Immutable.</summary>
 /// <param name="Path">The path as a plan prints it, such as <c>spec.config[log.retention.hours]</c>.</param>

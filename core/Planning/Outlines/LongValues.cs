@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Platform.Planning.Outlines;
+namespace GitOpsKafka.Core.Planning.Outlines;
 
 /// <summary>
 /// Reduces the long lists and texts of a spec to the part that differs. A plan prints only the start of a value, which

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Diffing;
-
-namespace GitOpsKafka.Platform.Planning.Outlines;
+namespace GitOpsKafka.Core.Planning.Outlines;
 
 /// <summary>What the effects that create, update and replace an object have in common. Immutable.</summary>
 /// <param name="Verb"><c>create</c>, <c>update</c> or <c>replace</c>.</param>

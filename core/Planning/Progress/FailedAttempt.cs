@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Progress;
 
 /// <summary>A failure that a retry can fix, as the status of a live resource reports it. Immutable.</summary>
 /// <param name="Reason">The reason of the condition, such as <c>KafkaUnreachable</c>.</param>

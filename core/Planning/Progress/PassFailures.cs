@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Progress;
 
 /// <summary>The reasons why the reconciler cannot request the changes of a source.</summary>
 public static class PassFailures

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Progress;
 
 /// <summary>What the statuses show of the unfinished work of one resource. Immutable.</summary>
 /// <param name="Step">The message of Reconciling; null if no worker has reported the work.</param>

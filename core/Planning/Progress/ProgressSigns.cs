@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Progress;
 
 /// <summary>
 /// Reads from the statuses whether unfinished work advances. A resource also advances with the resources that it waits

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Progress;
 
 /// <summary>How far the last change of a live resource has come, as its status reports it. Immutable.</summary>
 /// <param name="Problem">The reason and message of a failure or of a missing parent; otherwise null.</param>

@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Progress;
 
 /// <summary>
 /// Recognizes the requests that only continue what a live resource already specifies. Such a request cannot be stale.

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Progress;
 
 /// <summary>
 /// Finds a rolling update that waits for a pod that it should replace. With the feature gate MaxUnavailableStatefulSet,

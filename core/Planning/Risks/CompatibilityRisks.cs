@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Risks;
 
 /// <summary>Rates a change of the compatibility level of a subject or a registry. Pure.</summary>
 internal static class CompatibilityRisks

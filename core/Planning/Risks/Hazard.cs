@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Risks;
 
 /// <summary>One risk of a change, with its cause. Immutable.</summary>
 /// <param name="Cause">

@@ -1,13 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Risks;
 
 /// <summary>
 /// Rates a change by comparing its manifest with the previous one, which needs no server. The planner and the webhook

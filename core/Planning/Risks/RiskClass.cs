@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Risks;
 
 /// <summary>The risk of a change, in increasing order of severity.</summary>
 public enum RiskClass

@@ -1,9 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Core.Planning.Risks;
 
 /// <summary>What the rating of a change knows besides the changed resource. Immutable.</summary>
 /// <param name="Revision">The revision that is planned; null for a single write, as in the webhook.</param>

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Text.Json.Serialization;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Statuses;
 
 /// <summary>The facts of a block that a later plan needs. Immutable.</summary>
 public sealed record BlockDetails

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Statuses;
 
 /// <summary>
 /// A status condition: one of the kstatus conditions <c>Ready</c>, <c>Reconciling</c> and <c>Stalled</c>, the condition

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Statuses;
 
 /// <summary>
 /// The facts of a <see cref="Condition"/> that code needs, because no code may read its message. They are part of the

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Statuses;
 
 /// <summary>A worker's request for a fetch that shows whether Git still has a change. Immutable.</summary>
 public sealed record ConfirmationRequest

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Statuses;
 
 /// <summary>
 /// The field of a status in which a worker records the configuration that it has applied to a resource.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Statuses;
 
 /// <summary>Why the record of a delayed deletion keeps the object, whatever its deadline is.</summary>
 public enum DelayHold

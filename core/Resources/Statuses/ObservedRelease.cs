@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Statuses;
 
 /// <summary>The Kafka release information that the brokers of one image report. Immutable.</summary>
 public sealed record ObservedRelease

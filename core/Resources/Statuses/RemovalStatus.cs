@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Statuses;
 
 /// <summary>
 /// The state of a deletion that waits. The condition Blocked reports it, and is written and removed with it. Immutable.

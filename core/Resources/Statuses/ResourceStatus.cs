@@ -1,9 +1,8 @@
 using System.ComponentModel;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Policies;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Statuses;
 
 /// <summary>The status fields that all kinds have. Immutable.</summary>
 public abstract record ResourceStatus

@@ -1,8 +1,6 @@
-using System.Globalization;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Values;
 
 /// <summary>
 /// A Kafka configuration value as text. A manifest may contain a number, a boolean or a string. Kafka does not

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Values;
 
 /// <summary>
 /// Parses the durations in manifests, such as <c>250ms</c>, <c>1h30m</c> or <c>7d</c>. They are the subset of

@@ -1,8 +1,6 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Values;
 
 /// <summary>
 /// A JSON object whose fields Kubernetes defines and validates, so new Kubernetes fields do not require a new

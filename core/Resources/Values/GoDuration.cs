@@ -1,8 +1,6 @@
-using System.Globalization;
-using System.Text;
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Values;
 
 /// <summary>
 /// Parses and formats durations, such as <c>30s</c>, <c>1h30m</c> or <c>7d</c>.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Values;
 
 /// <summary>
 /// Regular expressions for valid Kubernetes names. They have the same meaning in .NET and RE2. Source:

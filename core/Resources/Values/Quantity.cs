@@ -1,10 +1,9 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Values;
 
 /// <summary>
 /// A Kubernetes quantity such as <c>100Gi</c>, <c>500m</c> or <c>1e3</c>. It keeps its original text, but equality

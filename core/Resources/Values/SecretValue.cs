@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Values;
 
 /// <summary>
 /// References a value that is stored in a Secret instead of the manifest. It has the same form as a container's

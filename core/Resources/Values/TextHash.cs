@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
-using System.Text;
 
-namespace GitOpsKafka.Platform.Resources;
+namespace GitOpsKafka.Core.Resources.Values;
 
 /// <summary>Hashes text for names and IDs. They are stored, so the result must never change. Pure.</summary>
 public static class TextHash

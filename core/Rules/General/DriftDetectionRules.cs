@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Rules.General;
+namespace GitOpsKafka.Core.Rules.General;
 
 /// <summary>GEN-132: the paths in <c>spec.driftDetection.ignore</c>.</summary>
 internal static class DriftDetectionRules

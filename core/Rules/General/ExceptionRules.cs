@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Rules.General;
+namespace GitOpsKafka.Core.Rules.General;
 
 /// <summary>
 /// GEN-11: the rule exceptions in <c>spec.exceptions</c>, which <see cref="SeverityPolicy"/> applies.

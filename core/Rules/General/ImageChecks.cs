@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Rules.General;
+namespace GitOpsKafka.Core.Rules.General;
 
 /// <summary>Checks of <c>spec.image</c> for the kinds whose pods run Apache Kafka.</summary>
 internal static class ImageChecks

@@ -1,12 +1,10 @@
-using System.Collections.Concurrent;
 using System.Collections.Frozen;
 using System.Reflection;
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Core.CrdSchemas;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Rules.General;
+namespace GitOpsKafka.Core.Rules.General;
 
 /// <summary>
 /// Compares JSON with a model class of the Kubernetes client, and reports unknown fields and values of the wrong type.

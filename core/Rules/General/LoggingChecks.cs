@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Platform.Rules.General;
+namespace GitOpsKafka.Core.Rules.General;
 
 /// <summary>Checks of <c>logging</c> for the kinds whose pods run Apache Kafka.</summary>
 internal static class LoggingChecks

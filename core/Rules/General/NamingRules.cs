@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Rules.General;
+namespace GitOpsKafka.Core.Rules.General;
 
 /// <summary>GEN-01: the names of resources that have pods.</summary>
 internal static partial class NamingRules

@@ -1,7 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Platform.Rules.General;
+namespace GitOpsKafka.Core.Rules.General;
 
 /// <summary>Restricts a field of a Kubernetes container or volume to a few values, or forbids it. Immutable.</summary>
 /// <param name="fieldPath">

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Platform.Rules.General;
+namespace GitOpsKafka.Core.Rules.General;
 
 /// <summary>A group of identical pods that a resource specifies, with their path in the resource. Immutable.</summary>
 public sealed record PodGroup(FieldPath Path, ComputeResources? Resources, PodTemplate? Template)

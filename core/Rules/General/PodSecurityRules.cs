@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Rules.General;
+namespace GitOpsKafka.Core.Rules.General;
 
 /// <summary>
 /// GEN-101: everything in a pod template that violates the baseline Pod Security Standard. The rule cannot be waived,

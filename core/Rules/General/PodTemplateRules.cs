@@ -1,9 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Rules.General;
+namespace GitOpsKafka.Core.Rules.General;
 
 /// <summary>GEN-130, GEN-131 and GEN-133: the Kubernetes types and pod settings in pod templates.</summary>
 internal static class PodTemplateRules

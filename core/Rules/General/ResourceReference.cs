@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Rules.General;
+namespace GitOpsKafka.Core.Rules.General;
 
 /// <summary>A reference from a resource to another managed resource. Immutable.</summary>
 /// <param name="Field">The field of <c>spec</c> that holds the reference.</param>

@@ -1,9 +1,8 @@
-using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Platform.Rules.General;
+namespace GitOpsKafka.Core.Rules.General;
 
 /// <summary>Validates the addresses of a Service or an Ingress as the API server does.</summary>
 internal static partial class ServiceCheck

@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
 
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>Rates a change of the configuration of the brokers, including the defaults of their topics. Pure.</summary>
 internal static class BrokerSettingRisks

@@ -1,6 +1,6 @@
-using static GitOpsKafka.Platform.Rules.KafkaSettings.SettingComparison;
+using static GitOpsKafka.Core.Rules.KafkaSettings.SettingComparison;
 
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>
 /// Decides whether a change of topic settings lets Kafka delete records that it must keep today. A missing key has an

@@ -1,9 +1,6 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
-using System.Globalization;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>
 /// The user-configurable settings that running brokers apply without a restart: those that Kafka calls cluster-wide.

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>
 /// The broker settings that tune performance, report metrics, or apply only to topics and groups that do not exist yet.

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>A container image reference, and what its name says about the Kafka release in it. Immutable.</summary>
 /// <param name="Repository">The registry and path, without tag and digest.</param>

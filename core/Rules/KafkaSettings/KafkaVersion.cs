@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>A release of Apache Kafka, together with the catalog that describes it. Immutable.</summary>
 /// <param name="Text">The version as users write it: <c>4.2.1</c>.</param>

@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>
 /// Maps every Kafka release from 3.9.0 on to a catalog. There is one catalog per release line, because patch releases

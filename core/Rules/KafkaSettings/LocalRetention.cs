@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>The local retention of tiered storage, in time or size. Source: KIP-405.</summary>
 internal static class LocalRetention

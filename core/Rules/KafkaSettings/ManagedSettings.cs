@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>
 /// The broker settings that GitOpsKafka generates, or for which the spec has dedicated fields. Users may not set them.

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>
 /// The values of <c>log.message.format.version</c> and <c>message.format.version</c>, which only Kafka 3.9 has.

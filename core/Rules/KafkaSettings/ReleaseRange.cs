@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>
 /// The Kafka releases in which a check applies. A range without an end includes releases that are newer than every

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>
 /// Applies KT-27 to raw JSON, because a resource with an array, an object or null as a configuration value cannot be

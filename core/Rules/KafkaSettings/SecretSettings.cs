@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>Identifies settings whose values may be secrets, and prints values without revealing a secret.</summary>
 public static class SecretSettings

@@ -1,7 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>
 /// Checks whether Kafka accepts a value for a setting. It parses values as Kafka's <c>ConfigDef.parseType</c> does:

@@ -1,7 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>Compares the effective settings before and after a change. A missing value is unknown. Immutable.</summary>
 internal sealed record SettingComparison(

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>Kafka's definition of one setting in one or more release lines. Immutable.</summary>
 /// <param name="Minors">The release lines that have exactly this definition, such as 3.9, 4.2 and 4.3.</param>

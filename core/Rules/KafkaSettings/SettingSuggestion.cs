@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>Suggests the known setting whose name is closest to a mistyped name.</summary>
 internal static class SettingSuggestion

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>Derives the unit of a numeric setting from the suffix of its name.</summary>
 internal static class SettingUnits

@@ -1,6 +1,4 @@
-using System.Globalization;
-
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>
 /// Derives from a broker configuration the topic settings that decide when Kafka deletes records. Pure. Source:

@@ -1,8 +1,7 @@
 using System.Collections.Frozen;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Approvals;
 
-namespace GitOpsKafka.Platform.Rules.KafkaSettings;
+namespace GitOpsKafka.Core.Rules.KafkaSettings;
 
 /// <summary>Rates a change of the settings of a topic, or of their defaults. Pure.</summary>
 internal static class TopicSettingRisks

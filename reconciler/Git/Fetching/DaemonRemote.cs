@@ -1,9 +1,9 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Net.Sockets;
-using GitOpsKafka.Adapters.Git;
+using GitOpsKafka.Clients.Git;
 using GitOpsKafka.Reconciler.Git.Protocol;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.Fetching;
 
 /// <summary>A connection to a git:// server. See https://git-scm.com/docs/pack-protocol#_git_transport.</summary>
 internal sealed class DaemonRemote(GitUrl url) : IGitRemote

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.Fetching;
 
 /// <summary>
 /// The number of commits to fetch. It falls to 1 if the history exceeds the fetch limit. That limit depends on the free

@@ -1,9 +1,8 @@
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Git;
 using GitOpsKafka.Reconciler.Git.Signing;
 using GitOpsKafka.Reconciler.Git.Ssh;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.Fetching;
 
 /// <summary>
 /// The URL, credentials and trusted keys for one poll of a repository. They are read again for each poll. Immutable.

@@ -1,10 +1,8 @@
 using System.Net.Http.Headers;
-using System.Text;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Git;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.Fetching;
 
 /// <summary>
 /// The user name and the password or token for HTTPS. They are read again for every poll, so a rotated secret takes

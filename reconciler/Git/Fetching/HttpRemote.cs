@@ -2,11 +2,10 @@ using System.Diagnostics.CodeAnalysis;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Security.Authentication;
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.Fetching;
 
 /// <summary>
 /// A connection to git-upload-pack over HTTP. Not thread-safe. See https://git-scm.com/docs/http-protocol.

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.Fetching;
 
 /// <summary>
 /// A connection to git-upload-pack for one poll. It carries the list of references, and the fetch that may follow.

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using LibGit2Sharp;
 using static GitOpsKafka.Reconciler.Git.NativeGit;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.Fetching;
 
 /// <summary>
 /// Verifies a downloaded pack and adds it to a repository. LibGit2Sharp does not expose the indexer of libgit2, so

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.Fetching;
 
 /// <summary>The references that a repository advertises. Immutable.</summary>
 /// <param name="All">The object of each reference, by its advertised name.</param>

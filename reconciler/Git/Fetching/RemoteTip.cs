@@ -1,12 +1,10 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using LibGit2Sharp;
 using Commit = LibGit2Sharp.Commit;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.Fetching;
 
 /// <summary>The reference that a source has selected, and the object that it points to. Immutable.</summary>
-/// <param name="Name">The value for <see cref="Platform.Planning.Commit.Branch"/>.</param>
+/// <param name="Name">The value for <see cref="Core.Planning.Commits.Commit.Branch"/>.</param>
 /// <param name="Sha">A commit, or the object of an annotated tag.</param>
 internal sealed record RemoteTip(string Name, string Sha)
 {

@@ -1,10 +1,9 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.Fetching;
 
 /// <summary>
 /// The CAs that are trusted for a Git server instead of the system's trust store. The server's certificate chain must

@@ -1,6 +1,6 @@
 using GitOpsKafka.Reconciler.Git.Protocol;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.Fetching;
 
 /// <summary>
 /// The file <c>shallow</c> of a repository, which lists the commits whose parents are missing. libgit2 reads it when

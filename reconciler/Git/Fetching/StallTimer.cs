@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.Fetching;
 
 /// <summary>
 /// Cancels a poll when the Git server sends nothing for too long. A slow transfer may take any time, and local work

@@ -1,10 +1,11 @@
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Reconciler.Git.History;
 using GitOpsKafka.Reconciler.Git.Protocol;
 using LibGit2Sharp;
-using GitRefs = GitOpsKafka.Platform.Planning.GitRefs;
+using Commit = LibGit2Sharp.Commit;
+using GitRefs = GitOpsKafka.Core.Planning.Commits.GitRefs;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.Fetching;
 
 /// <summary>
 /// Fetches one tip into the local copy. The first fetch from a server is shallow, and later ones transfer only

@@ -1,9 +1,7 @@
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Core.Kinds.Sources;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.Fetching;
 
 /// <summary>Selects what a source tracks, with the precedence of Flux: commit, range, tag, branch. Immutable.</summary>
 /// <param name="options">Validated options.</param>

@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
-using System.Text;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
 using LibGit2Sharp;
 using Commit = LibGit2Sharp.Commit;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.History;
 
 /// <summary>
 /// Reads which resources the new commits of one revision changed. The commits share the limits, because the result only

@@ -1,6 +1,7 @@
 using LibGit2Sharp;
+using Commit = LibGit2Sharp.Commit;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.History;
 
 /// <summary>
 /// Counts the commits of a branch along the first parents. After the first call, only new commits are walked. The count

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.History;
 
 /// <summary>
 /// Finds the hidden entries outside a source's path. A render may have included any of them in a commit that the

@@ -1,10 +1,10 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Reconciler.Files;
 using LibGit2Sharp;
-using FollowedCommit = GitOpsKafka.Platform.Planning.Commit;
-using PastCommit = GitOpsKafka.Platform.Planning.PastCommit;
+using Commit = LibGit2Sharp.Commit;
+using FollowedCommit = GitOpsKafka.Core.Planning.Commits.Commit;
+using PastCommit = GitOpsKafka.Core.Planning.Commits.PastCommit;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.History;
 
 /// <summary>
 /// Reads the most recent commits along the first parents, and the paths that each of them changed. After the first

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Rendering;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.History;
 
 /// <summary>
 /// Reads which resources a source declared in earlier commits. It renders them, because only the tools know the names.

@@ -1,9 +1,7 @@
-using System.Text;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
 using LibGit2Sharp;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.History;
 
 /// <summary>Reads the manifest files that a commit has changed or removed, as text. Thread-safe.</summary>
 internal sealed class PastEdits(GitSourceOptions options)

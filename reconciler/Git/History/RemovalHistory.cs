@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Rendering;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.History;
 
 /// <summary>
 /// Uses the history to distinguish removed manifests from hidden ones. The current files decide what blocks a deletion,

@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Reconciler.Rendering;
 using LibGit2Sharp;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.History;
 
 /// <summary>
 /// Finds the one-time requests that a commit removed before this process started. Their records may be lost, but Git

@@ -1,13 +1,9 @@
-using System.Collections.Immutable;
-using System.Text;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Rendering;
 using LibGit2Sharp;
 using Commit = LibGit2Sharp.Commit;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.History;
 
 /// <summary>
 /// Finds the rendered resources that each new commit of one revision changed, by rendering the commit and its parent.

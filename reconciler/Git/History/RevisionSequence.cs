@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Sources;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.History;
 
 /// <summary>
 /// Assigns sequence numbers to the revisions of one branch, so that a later revision never has a lower number. The
@@ -70,7 +69,7 @@ public sealed class RevisionSequence
 
     /// <summary>
     /// Keeps the numbers at or above the last number that was used before this process started, which the live
-    /// resources record in an annotation (<see cref="GitOpsKafka.Platform.Resources.MetadataKeys.Sequence"/>). A floor
+    /// resources record in an annotation (<see cref="MetadataKeys.Sequence"/>). A floor
     /// below the current one is ignored.
     /// </summary>
     /// <param name="sha">

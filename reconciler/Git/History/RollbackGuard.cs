@@ -1,10 +1,11 @@
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Core.Kinds.Sources;
+using GitOpsKafka.Reconciler.Git.Fetching;
 using LibGit2Sharp;
-using GitRefs = GitOpsKafka.Platform.Planning.GitRefs;
-using Revision = GitOpsKafka.Platform.Planning.Revision;
+using Commit = LibGit2Sharp.Commit;
+using GitRefs = GitOpsKafka.Core.Planning.Commits.GitRefs;
+using Revision = GitOpsKafka.Core.Planning.Commits.Revision;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.History;
 
 /// <summary>
 /// Rejects a tag or a new default branch that is not known to move a source forward. Blocking only deletions would not

@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
 using LibGit2Sharp;
 using Commit = LibGit2Sharp.Commit;
 
-namespace GitOpsKafka.Reconciler.Git;
+namespace GitOpsKafka.Reconciler.Git.History;
 
 /// <summary>The files of a source in its recent commits, while the repository is open. Not thread-safe.</summary>
 /// <param name="commits">Newest first. The age of a commit is its index.</param>

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace GitOpsKafka.Reconciler.Git.Protocol;
 
 /// <summary>An error that the Git server reported in an ERR packet, on the error side-band or on the standard error.</summary>

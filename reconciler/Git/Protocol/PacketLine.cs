@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace GitOpsKafka.Reconciler.Git.Protocol;
 
 /// <summary>Writes the pkt-line format. See https://git-scm.com/docs/protocol-common.</summary>

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace GitOpsKafka.Reconciler.Git.Protocol;
 
 /// <summary>

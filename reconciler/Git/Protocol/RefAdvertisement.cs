@@ -1,6 +1,5 @@
 using System.Buffers;
-using System.Text;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Reconciler.Git.Fetching;
 
 namespace GitOpsKafka.Reconciler.Git.Protocol;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Net.Sockets;
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Reconciler.Git.Fetching;
 using Renci.SshNet.Common;
 
 namespace GitOpsKafka.Reconciler.Git.Protocol;

@@ -1,7 +1,7 @@
-using System.Text;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Reconciler.Git.Fetching;
 using LibGit2Sharp;
+using Commit = LibGit2Sharp.Commit;
 
 namespace GitOpsKafka.Reconciler.Git.Signing;
 

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace GitOpsKafka.Reconciler.Git.Signing;
 
 /// <summary>

@@ -1,6 +1,5 @@
 using System.Buffers.Text;
 using System.Security.Cryptography;
-using System.Text;
 using Org.BouncyCastle.Crypto.Utilities;
 using Org.BouncyCastle.Security;
 

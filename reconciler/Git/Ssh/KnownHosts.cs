@@ -1,7 +1,6 @@
 using System.Buffers.Text;
 using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
-using System.Text;
 using GitOpsKafka.Reconciler.Git.Signing;
 
 namespace GitOpsKafka.Reconciler.Git.Ssh;

@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Reconciler.Git.Fetching;
 using Renci.SshNet;
 using Renci.SshNet.Common;
 using Renci.SshNet.Security;

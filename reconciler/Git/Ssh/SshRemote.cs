@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Reconciler.Git.Fetching;
 using GitOpsKafka.Reconciler.Git.Protocol;
 using Renci.SshNet;
 using Renci.SshNet.Common;

@@ -1,10 +1,9 @@
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Worker.Deletions;
+using GitOpsKafka.Worker.Operations;
+using GitOpsKafka.Worker.Runner;
+using GitOpsKafka.Worker.Runner.Applying;
+using GitOpsKafka.Worker.Runner.Removing;
+using GitOpsKafka.Worker.Runner.Reporting;
 
 namespace GitOpsKafka.Tests.Architecture.ToyKind;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Tests.Architecture.ToyKind;
 
 /// <summary>A write to a notice board. A closed hierarchy. Immutable.</summary>

@@ -1,10 +1,7 @@
 using System.ComponentModel;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Operations;
+using GitOpsKafka.Worker.Runner;
 
 namespace GitOpsKafka.Tests.Architecture.ToyKind;
 

@@ -1,7 +1,5 @@
-using GitOpsKafka.Observers;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Observers;
+using GitOpsKafka.Core.Kinds.Clusters;
 
 namespace GitOpsKafka.Tests.Architecture.ToyKind;
 

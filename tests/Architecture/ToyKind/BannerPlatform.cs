@@ -1,9 +1,8 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Observers;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Standalone.Demo;
+using GitOpsKafka.Cli.Demo;
+using GitOpsKafka.Clients.Observers;
+using GitOpsKafka.Worker.Runner;
+using GitOpsKafka.Worker.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 

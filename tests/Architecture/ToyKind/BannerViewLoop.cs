@@ -1,9 +1,5 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Worker.Runner.Reporting;
+using GitOpsKafka.Worker.Scheduling;
 
 namespace GitOpsKafka.Tests.Architecture.ToyKind;
 

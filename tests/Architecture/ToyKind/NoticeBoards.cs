@@ -1,7 +1,3 @@
-using System.Collections.Concurrent;
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Architecture.ToyKind;
 
 /// <summary>The server that stores banners. Each Kafka cluster has one board. Thread-safe.</summary>

@@ -1,10 +1,6 @@
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Worker.Runner.Applying;
 
 namespace GitOpsKafka.Tests.Architecture.ToyKind.Shortcuts;
 

@@ -1,10 +1,6 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Benchmarks.Admission;

@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
 
 namespace GitOpsKafka.Benchmarks.Admission;
 

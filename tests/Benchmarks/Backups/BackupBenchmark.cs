@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using Confluent.Kafka;
 using GitOpsKafka.Benchmarks.Commits;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
+using Comparison = GitOpsKafka.Benchmarks.Commits.Comparison;
 
 namespace GitOpsKafka.Benchmarks.Backups;
 

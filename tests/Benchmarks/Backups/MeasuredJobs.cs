@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Benchmarks.Backups;

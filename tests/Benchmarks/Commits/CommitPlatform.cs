@@ -1,8 +1,6 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
-using System.Text;
 using GitOpsKafka.Benchmarks.Admission;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Benchmarks.Commits;
 

@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
-using System.Text;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.TestCluster;
+using AclBinding = Confluent.Kafka.Admin.AclBinding;
+using AclOperation = Confluent.Kafka.Admin.AclOperation;
+using ResourceType = Confluent.Kafka.Admin.ResourceType;
 
 namespace GitOpsKafka.Benchmarks.Commits;
 

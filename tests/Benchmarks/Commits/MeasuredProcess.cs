@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Benchmarks.Commits;
 
 /// <summary>Runs one of the product's programs and reports the CPU time and memory that it uses.</summary>

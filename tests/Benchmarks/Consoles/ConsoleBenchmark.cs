@@ -1,6 +1,4 @@
-using System.Text.Json;
 using GitOpsKafka.Benchmarks.Backups;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Consoles;
 using GitOpsKafka.Ui;
 

@@ -1,11 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.AuditCheckpoints;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Benchmarks.Commits;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.AuditCheckpoints;
+using GitOpsKafka.Clients.Kubernetes;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Benchmarks.Consoles;

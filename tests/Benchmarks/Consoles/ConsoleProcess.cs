@@ -1,7 +1,5 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
-using System.Text.Json;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Consoles;
 using GitOpsKafka.Ui;
 

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.AuditCheckpoints;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.AuditCheckpoints;
 
 namespace GitOpsKafka.Benchmarks.Consoles;
 

@@ -1,11 +1,6 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Benchmarks.Commits;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Sla;
 
 namespace GitOpsKafka.Benchmarks.Consoles;
 

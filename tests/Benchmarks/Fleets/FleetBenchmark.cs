@@ -1,4 +1,5 @@
 using GitOpsKafka.Benchmarks.Commits;
+using Comparison = GitOpsKafka.Benchmarks.Commits.Comparison;
 
 namespace GitOpsKafka.Benchmarks.Fleets;
 

@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kafka.Protocol;
 
 namespace GitOpsKafka.Benchmarks.Fleets;
 

@@ -1,8 +1,4 @@
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kafka.Admin;
 
 namespace GitOpsKafka.Benchmarks.Imports;
 

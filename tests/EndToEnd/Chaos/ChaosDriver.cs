@@ -3,7 +3,6 @@ using GitOpsKafka.Tests.EndToEnd.Chaos.Checks;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Faults;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Observation;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 
 namespace GitOpsKafka.Tests.EndToEnd.Chaos;
 

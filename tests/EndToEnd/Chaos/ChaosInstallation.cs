@@ -1,7 +1,5 @@
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Load;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using k8s;
 using k8s.Models;
 

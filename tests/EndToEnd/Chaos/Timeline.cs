@@ -1,6 +1,3 @@
-using System.Globalization;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.EndToEnd.Chaos;
 
 /// <summary>

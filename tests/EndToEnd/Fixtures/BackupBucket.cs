@@ -1,6 +1,4 @@
-using System.Globalization;
 using System.Net;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

@@ -1,10 +1,8 @@
 using System.Diagnostics;
-using System.Text;
-using System.Text.Json;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
 using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;
 using k8s.Models;

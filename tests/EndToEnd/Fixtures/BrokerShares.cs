@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Core.Balancing;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

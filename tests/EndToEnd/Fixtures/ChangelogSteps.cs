@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;
 using k8s.Models;

@@ -1,7 +1,7 @@
-using System.Text;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 using k8s;
+using CertificateAuthority = GitOpsKafka.Core.Certificates.CertificateAuthority;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

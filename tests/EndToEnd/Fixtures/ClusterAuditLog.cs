@@ -1,7 +1,3 @@
-using System.Globalization;
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
 /// <summary>Reads the changes of one cluster with <c>gitopskafka audit</c>.</summary>

@@ -1,7 +1,3 @@
-using System.Globalization;
-using System.Text;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
 using k8s;
 using k8s.Models;
 

@@ -1,9 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Kinds.Topics;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
+using GitOpsKafka.Clients.Kafka.Admin;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

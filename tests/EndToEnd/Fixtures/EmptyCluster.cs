@@ -1,13 +1,7 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Net;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
 using k8s;
 using k8s.Autorest;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

@@ -1,7 +1,5 @@
-using System.Globalization;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kafka.Admin;
 using GitOpsKafka.Tests.EndToEnd.Fixtures.Load;
 using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;

@@ -1,8 +1,5 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Sla;
 using k8s;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

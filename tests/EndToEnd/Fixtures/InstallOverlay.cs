@@ -1,4 +1,3 @@
-using GitOpsKafka.TestCluster;
 using k8s;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;

@@ -1,5 +1,4 @@
 using Confluent.Kafka;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

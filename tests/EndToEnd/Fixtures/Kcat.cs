@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Confluent.Kafka;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

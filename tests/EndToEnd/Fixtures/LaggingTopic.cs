@@ -1,7 +1,6 @@
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Kafka.Moving;
-using GitOpsKafka.Contracts;
+using GitOpsKafka.Clients.Kafka.Moving;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

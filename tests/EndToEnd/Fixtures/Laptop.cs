@@ -1,6 +1,4 @@
-using GitOpsKafka.TestCluster;
 using k8s;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

@@ -1,7 +1,5 @@
 using System.Diagnostics;
-using System.Text.Json;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Rendering;
 using k8s;
 using k8s.Models;
 

@@ -1,8 +1,5 @@
-using System.Globalization;
-using System.Text.Json;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Balancing;
-using Xunit.Abstractions;
+using GitOpsKafka.Core.Balancing.Moves;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
 /// <summary>The manifests and programs of an earlier commit of this repository.</summary>

@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
 /// <summary>The container image of GitOpsKafka, assembled from the programs under test.</summary>

@@ -1,6 +1,3 @@
-using System.Globalization;
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
 /// <summary>

@@ -1,6 +1,5 @@
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
+using GitOpsKafka.Clients.Kafka.Admin;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

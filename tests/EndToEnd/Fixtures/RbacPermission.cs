@@ -1,4 +1,3 @@
-using GitOpsKafka.TestCluster;
 using k8s;
 using k8s.Models;
 

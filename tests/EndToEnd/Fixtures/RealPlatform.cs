@@ -1,16 +1,10 @@
 using System.Diagnostics;
 using System.Net;
 using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Approvals;
 using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;
 using k8s.Autorest;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

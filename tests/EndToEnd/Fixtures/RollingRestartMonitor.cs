@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
-using System.Text.Json;
 using k8s;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;

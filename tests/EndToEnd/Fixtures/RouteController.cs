@@ -1,6 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.TestCluster;
 using k8s;
 using k8s.Models;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
 /// <summary>The remote storage of a tiered cluster. All nodes run on this machine, so they share a host path.</summary>

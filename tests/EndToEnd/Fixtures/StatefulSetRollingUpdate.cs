@@ -1,4 +1,3 @@
-using System.Globalization;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Tests.EndToEnd.Fixtures.Load;

@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
 /// <summary>

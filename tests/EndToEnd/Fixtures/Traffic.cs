@@ -1,7 +1,4 @@
-using System.Globalization;
-using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

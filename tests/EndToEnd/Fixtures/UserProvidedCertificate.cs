@@ -2,10 +2,10 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 using k8s;
 using k8s.Models;
+using CertificateAuthority = GitOpsKafka.Core.Certificates.CertificateAuthority;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Confluent.Kafka;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;

@@ -1,5 +1,3 @@
-using System.Globalization;
-using GitOpsKafka.TestCluster;
 using k8s;
 using k8s.Models;
 

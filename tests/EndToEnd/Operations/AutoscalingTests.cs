@@ -1,10 +1,5 @@
-using System.Globalization;
-using System.Text.Json;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
-using Xunit.Abstractions;
+using GitOpsKafka.Core.Balancing;
 
 namespace GitOpsKafka.Tests.EndToEnd.Operations;
 

@@ -1,8 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.EndToEnd.Operations;
 
 [Collection(OperationsCollection.Name)]

@@ -2,9 +2,6 @@ using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd.Operations;
 

@@ -1,6 +1,3 @@
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.EndToEnd.Operations;
 
 [Collection(OperationsCollection.Name)]

@@ -1,8 +1,4 @@
-using System.Globalization;
 using Confluent.Kafka;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd.Operations;
 

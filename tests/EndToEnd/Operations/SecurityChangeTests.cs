@@ -1,9 +1,6 @@
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using Confluent.Kafka;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using k8s;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd.Operations;
 

@@ -1,7 +1,5 @@
 using System.Diagnostics;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.EndToEnd.Fixtures.Load;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd.Pairs;
 

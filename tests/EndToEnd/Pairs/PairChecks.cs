@@ -1,6 +1,4 @@
-using System.Globalization;
 using Confluent.Kafka;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.Support.Scenarios;
 
 namespace GitOpsKafka.Tests.EndToEnd.Pairs;

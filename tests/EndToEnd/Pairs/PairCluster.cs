@@ -1,7 +1,5 @@
 using System.Security.Cryptography;
 using Confluent.Kafka;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using k8s;
 using k8s.Models;
 

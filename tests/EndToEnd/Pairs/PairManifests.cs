@@ -1,4 +1,3 @@
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.Support.Scenarios;
 
 namespace GitOpsKafka.Tests.EndToEnd.Pairs;

@@ -1,10 +1,5 @@
 using System.Net;
-using System.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Support.Admission;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Admission;
 

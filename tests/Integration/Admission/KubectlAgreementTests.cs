@@ -1,12 +1,5 @@
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Core.Kinds.Sources;
+using GitOpsKafka.Core.Kinds.Topics;
 
 namespace GitOpsKafka.Tests.Integration.Admission;
 

@@ -1,8 +1,5 @@
-using GitOpsKafka.Standalone.Demo;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Cli.Demo;
 using GitOpsKafka.Tests.Support.Scenarios;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Admission;
 

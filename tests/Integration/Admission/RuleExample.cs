@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Integration.Admission;

@@ -1,12 +1,5 @@
 using System.Diagnostics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Support.Rules;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Admission;
 

@@ -1,5 +1,4 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kubernetes;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration.Applying;

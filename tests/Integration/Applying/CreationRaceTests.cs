@@ -1,9 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Clients.Leases;
+using GitOpsKafka.Worker.Writes;
 
 namespace GitOpsKafka.Tests.Integration.Applying;
 

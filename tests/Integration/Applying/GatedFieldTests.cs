@@ -1,9 +1,5 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Worker.Runner.Applying;
+using GitOpsKafka.Worker.Runner.Guards;
 
 namespace GitOpsKafka.Tests.Integration.Applying;
 

@@ -1,12 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
+using GitOpsKafka.Core.CrdSchemas;
+using GitOpsKafka.Worker.Runner;
+using GitOpsKafka.Worker.Runner.Applying;
 
 namespace GitOpsKafka.Tests.Integration.Applying;
 

@@ -1,6 +1,4 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kubernetes;
 
 namespace GitOpsKafka.Tests.Integration.Applying;
 

@@ -1,8 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Worker.Runner.Applying;
 
 namespace GitOpsKafka.Tests.Integration.Applying;
 

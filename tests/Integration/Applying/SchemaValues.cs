@@ -1,5 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Core.CrdSchemas;
 
 namespace GitOpsKafka.Tests.Integration.Applying;
 

@@ -1,19 +1,11 @@
 using System.Net;
 using System.Net.Http.Json;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.CrdSchemas;
+using GitOpsKafka.Worker.Runner.Applying;
+using GitOpsKafka.Worker.Runner.Reporting;
 using Microsoft.Extensions.DependencyInjection;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Applying;
 

@@ -1,11 +1,5 @@
-using System.Collections.Concurrent;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.CrdSchemas;
+using GitOpsKafka.Worker.Runner.Applying;
 using Xunit.Sdk;
 
 namespace GitOpsKafka.Tests.Integration.Applying;

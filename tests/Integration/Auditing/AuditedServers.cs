@@ -1,6 +1,3 @@
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-
 namespace GitOpsKafka.Tests.Integration.Auditing;
 
 /// <summary>

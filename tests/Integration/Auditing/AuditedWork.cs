@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Tests.Integration.Auditing;
 
 /// <summary>What the audit log says that one change, or one write outside a change, did and when. Immutable.</summary>

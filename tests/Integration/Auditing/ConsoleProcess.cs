@@ -1,7 +1,4 @@
 using System.Net;
-using System.Text.Json;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Support.Consoles;
 
 namespace GitOpsKafka.Tests.Integration.Auditing;

@@ -1,9 +1,7 @@
-using System.Globalization;
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.External;
+using GitOpsKafka.Tests.Integration.ExternalClusters;
+using AclOperation = Confluent.Kafka.Admin.AclOperation;
 
 namespace GitOpsKafka.Tests.Integration.Auditing;
 

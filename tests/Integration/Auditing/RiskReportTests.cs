@@ -1,11 +1,7 @@
-using System.Text.Json;
 using System.Text.RegularExpressions;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.External;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Integration.ExternalClusters;
 using GitOpsKafka.Tests.Integration.UpdateRules;
-using Xunit.Abstractions;
-using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
+using static GitOpsKafka.Tests.Integration.ExternalClusters.ExternalTeam;
 
 namespace GitOpsKafka.Tests.Integration.Auditing;
 

@@ -1,10 +1,6 @@
 using System.Net;
-using System.Text.Json;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.External;
-using Xunit.Abstractions;
+using GitOpsKafka.Core.Connections;
+using GitOpsKafka.Tests.Integration.ExternalClusters;
 
 namespace GitOpsKafka.Tests.Integration.Auditing;
 

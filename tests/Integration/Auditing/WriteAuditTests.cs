@@ -1,12 +1,7 @@
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.External;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Tests.Integration.ExternalClusters;
+using static GitOpsKafka.Tests.Integration.ExternalClusters.ExternalTeam;
 
 namespace GitOpsKafka.Tests.Integration.Auditing;
 

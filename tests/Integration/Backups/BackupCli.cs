@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

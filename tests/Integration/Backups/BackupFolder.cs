@@ -1,8 +1,8 @@
-using System.Text;
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Blocks;
+using GitOpsKafka.Backup.Format.Checkpoints;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.BackupProtocol;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

@@ -1,8 +1,6 @@
 using Confluent.Kafka;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

@@ -1,8 +1,7 @@
 using System.Net;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

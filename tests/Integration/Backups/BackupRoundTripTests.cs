@@ -1,14 +1,12 @@
 using System.Security.Cryptography;
-using System.Text;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
+using ResourceType = Confluent.Kafka.Admin.ResourceType;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

@@ -1,7 +1,5 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Integration.Users;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.BackupProtocol;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

@@ -1,8 +1,6 @@
 using System.Diagnostics;
 using Confluent.Kafka;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Backups;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

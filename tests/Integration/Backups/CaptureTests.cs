@@ -1,15 +1,15 @@
 using System.Diagnostics;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Checkpoints;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Retention;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Clients.Hosting;
+using GitOpsKafka.Clients.Kafka.Records;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Canary;
 using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

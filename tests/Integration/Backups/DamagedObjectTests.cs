@@ -1,10 +1,7 @@
-using System.Text.Json;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

@@ -1,6 +1,6 @@
 using GitOpsKafka.Backup.Drills;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Backups;
 
 /// <summary>Backs up logs whose last offsets have no batch, as the log cleaner of older brokers leaves them.</summary>

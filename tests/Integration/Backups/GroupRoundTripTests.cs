@@ -1,7 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Core.BackupProtocol;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

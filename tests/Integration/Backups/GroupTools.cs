@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Backups;
 
 /// <summary>Runs Kafka's own tools for share groups and group configuration, which librdkafka lacks.</summary>

@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Backups;
 
 /// <summary>Two instances of the Kafka Streams application in <c>OrderCounter.java</c>. Disposing kills them.</summary>

@@ -1,9 +1,7 @@
 using Confluent.Kafka;
-using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Checkpoints;
 using GitOpsKafka.Backup.Restore;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 using static GitOpsKafka.Tests.Integration.Backups.RestoreScenario;
 

@@ -2,8 +2,7 @@ using Confluent.Kafka;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 using static GitOpsKafka.Tests.Integration.Backups.RestoreScenario;
 

@@ -1,10 +1,8 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

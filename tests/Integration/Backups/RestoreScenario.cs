@@ -1,14 +1,13 @@
 using System.Security.Cryptography;
-using System.Text;
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Checkpoints;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol.Users;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 using Microsoft.Extensions.Logging.Abstractions;
 

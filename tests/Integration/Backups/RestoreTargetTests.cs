@@ -1,7 +1,6 @@
 using GitOpsKafka.Backup.Drills;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,6 +1,8 @@
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.TestCluster;
+using AclBinding = Confluent.Kafka.Admin.AclBinding;
+using AclOperation = Confluent.Kafka.Admin.AclOperation;
+using ResourceType = Confluent.Kafka.Admin.ResourceType;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

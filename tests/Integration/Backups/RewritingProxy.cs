@@ -1,9 +1,7 @@
 using System.Buffers.Binary;
-using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
-using System.Text;
-using GitOpsKafka.Tests.Integration.External;
+using GitOpsKafka.Tests.Integration.ExternalClusters;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Backups;
 
 /// <summary>A real cluster of one controller and one broker, which have different properties.</summary>

@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Backups;
 
 /// <summary>Starts one broker for each Kafka version that the tests of a collection request. Not thread-safe.</summary>

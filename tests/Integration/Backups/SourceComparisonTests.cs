@@ -1,10 +1,7 @@
-using System.Text.Json;
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Comparison;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

@@ -2,8 +2,9 @@ using Confluent.Kafka;
 using GitOpsKafka.Backup.Comparison;
 using GitOpsKafka.Backup.Drills;
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Checkpoints;
 using GitOpsKafka.Backup.Repair;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 using Microsoft.Extensions.Logging.Abstractions;
 

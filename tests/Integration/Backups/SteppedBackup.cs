@@ -1,8 +1,10 @@
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Backup.Capture;
+using GitOpsKafka.Backup.Capture.Monitoring;
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Checkpoints;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 

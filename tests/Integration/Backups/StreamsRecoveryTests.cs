@@ -1,10 +1,6 @@
-using System.Globalization;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

@@ -1,7 +1,6 @@
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Comparison;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

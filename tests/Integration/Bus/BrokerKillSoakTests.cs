@@ -1,9 +1,6 @@
 using System.Diagnostics;
-using System.Globalization;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.TestCluster;
-using Xunit.Abstractions;
+using GitOpsKafka.Clients.Bus;
 
 namespace GitOpsKafka.Tests.Integration.Bus;
 

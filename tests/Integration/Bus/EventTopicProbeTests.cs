@@ -1,6 +1,6 @@
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Clients.Bus;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration.Bus;

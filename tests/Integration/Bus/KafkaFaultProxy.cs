@@ -1,10 +1,7 @@
 using System.Buffers.Binary;
-using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
-using System.Text;
 using Confluent.Kafka;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Bus;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Bus;
 
 /// <summary>A real broker that all clients reach through a <see cref="KafkaFaultProxy"/>.</summary>

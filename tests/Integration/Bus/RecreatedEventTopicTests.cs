@@ -1,13 +1,11 @@
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus.Reading;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Feed;
 using GitOpsKafka.Queries.History.Verification;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Events;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;

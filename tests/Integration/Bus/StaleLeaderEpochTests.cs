@@ -1,7 +1,7 @@
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Reading;
 using GitOpsKafka.Tests.Integration.Connections;
 using Microsoft.Extensions.Logging.Abstractions;
 

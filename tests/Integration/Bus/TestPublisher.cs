@@ -1,10 +1,7 @@
 using System.Diagnostics.Metrics;
 using System.Security.Cryptography;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Publishing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 

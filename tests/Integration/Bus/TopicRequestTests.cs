@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Topics;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Worker.Topics;
 
 namespace GitOpsKafka.Tests.Integration.Bus;
 

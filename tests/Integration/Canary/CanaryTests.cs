@@ -1,15 +1,11 @@
 using System.Buffers.Binary;
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Canary;
 using GitOpsKafka.Tests.Integration.Certificates;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using Microsoft.Extensions.Options;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Canary;
 

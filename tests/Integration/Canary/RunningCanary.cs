@@ -1,16 +1,12 @@
-using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Canary;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Sla;
+using GitOpsKafka.Worker.Clusters.Canary;
+using GitOpsKafka.Worker.Runner;
+using GitOpsKafka.Worker.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,15 +1,6 @@
-using System.Collections.Concurrent;
-using System.Text;
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using CsCheck;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.TestCluster;
-using Xunit.Abstractions;
+using GitOpsKafka.Core.CrdSchemas;
 
 namespace GitOpsKafka.Tests.Integration.Cel;
 

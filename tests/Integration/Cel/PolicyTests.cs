@@ -1,14 +1,7 @@
-using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Kinds.Backups;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 using GitOpsKafka.Tests.Support.Rules;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Cel;
 

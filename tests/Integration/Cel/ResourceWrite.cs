@@ -1,11 +1,10 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using CsCheck;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Users;
 
 namespace GitOpsKafka.Tests.Integration.Cel;
 

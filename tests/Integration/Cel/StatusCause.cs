@@ -1,6 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Rules;
-
 namespace GitOpsKafka.Tests.Integration.Cel;
 
 /// <summary>One of the causes that an API server reports when it rejects an object. Immutable.</summary>

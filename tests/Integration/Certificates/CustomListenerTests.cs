@@ -1,7 +1,5 @@
-using System.Text.Json.Nodes;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Certificates;
 

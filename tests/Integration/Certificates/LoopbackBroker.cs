@@ -1,6 +1,4 @@
-using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Worker.Clusters.Certificates;
 
 namespace GitOpsKafka.Tests.Integration.Certificates;
 

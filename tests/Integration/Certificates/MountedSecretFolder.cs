@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Certificates;
 
 /// <summary>

@@ -1,13 +1,6 @@
 using System.Buffers.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
 using Admin = Confluent.Kafka.Admin;
 
 namespace GitOpsKafka.Tests.Integration.Certificates;

@@ -1,8 +1,5 @@
 using System.Diagnostics;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
 namespace GitOpsKafka.Tests.Integration.Certificates;
 

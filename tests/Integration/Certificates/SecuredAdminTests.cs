@@ -1,19 +1,13 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Credentials;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Configs;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Credentials;
+using GitOpsKafka.Worker.Clusters.Certificates;
 using Microsoft.Extensions.Time.Testing;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Certificates;
 
@@ -158,7 +152,7 @@ public sealed class SecuredAdminTests(ITestOutputHelper output)
     {
         var operatorCredentials = await environment.GetOperatorCredentialsAsync();
         var now = TimeProvider.System.GetUtcNow();
-        var foreignCa = Platform.Certificates.CertificateAuthority.Create("Foreign CA", TimeSpan.FromDays(1), now);
+        var foreignCa = Core.Certificates.CertificateAuthority.Create("Foreign CA", TimeSpan.FromDays(1), now);
         var foreignCertificate = operatorCredentials with
         {
             Certificate = CertificateIssuer.ForClient(

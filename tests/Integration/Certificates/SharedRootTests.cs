@@ -1,7 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Core.Certificates;
 
 namespace GitOpsKafka.Tests.Integration.Certificates;
 
@@ -23,7 +21,7 @@ public sealed class SharedRootTests
         );
         var (chain, key) = root.IssueCa("payments");
         var payments = Assert.IsType<CaReadResult.Usable>(
-            Platform.Certificates.CertificateAuthority.Read(chain, new PrivateKeyPem(key), now)
+            Core.Certificates.CertificateAuthority.Read(chain, new PrivateKeyPem(key), now)
         );
         var replication = orders.Replication.Address;
         var ownOperator = (await orders.GetOperatorCredentialsAsync()).Certificate;

@@ -1,11 +1,7 @@
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters;
+using CertificateAuthority = GitOpsKafka.Core.Certificates.CertificateAuthority;
 
 namespace GitOpsKafka.Tests.Integration.Certificates;
 

@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Charts;
 
 /// <summary>Checks that the chart and the Kustomize installation create the same objects.</summary>

@@ -1,11 +1,5 @@
 using System.Net;
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
+using GitOpsKafka.Core.CrdSchemas;
 using static GitOpsKafka.Tests.Integration.Charts.RenderedObjects;
 
 namespace GitOpsKafka.Tests.Integration.Charts;

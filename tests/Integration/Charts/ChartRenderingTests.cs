@@ -1,7 +1,5 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.CrdSchemas;
+using GitOpsKafka.Core.EventClusters;
 using static GitOpsKafka.Tests.Integration.Charts.RenderedObjects;
 
 namespace GitOpsKafka.Tests.Integration.Charts;

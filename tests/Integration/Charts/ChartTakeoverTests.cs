@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Charts;
 
 /// <summary>Installs and upgrades the chart on a real API server on which other field managers have written.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace GitOpsKafka.Tests.Integration.Charts;
 
 /// <summary>Tests <c>helm lint</c>, and the rejection of invalid values.</summary>

@@ -1,8 +1,5 @@
 using System.Net;
-using System.Text.Json.Nodes;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Consoles;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Charts;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Charts;
 
 /// <summary>Runs the real Helm on <c>manifests/chart</c>, without the Helm and kubectl settings of the user.</summary>

@@ -1,7 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Manifests;
-
 namespace GitOpsKafka.Tests.Integration.Charts;
 
 /// <summary>The Kubernetes objects in a YAML stream.</summary>

@@ -1,8 +1,6 @@
 using System.Security.Cryptography;
 using Confluent.Kafka;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Backups;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Support.Backups;
 using static GitOpsKafka.Tests.Integration.Compatibility.BackupRecording;
 

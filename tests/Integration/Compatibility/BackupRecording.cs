@@ -1,8 +1,7 @@
 using System.Formats.Tar;
 using System.IO.Compression;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Integration.Backups;
 using GitOpsKafka.Tests.Integration.Users;
 using GitOpsKafka.Tests.Support.Backups;

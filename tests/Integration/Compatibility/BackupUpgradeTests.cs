@@ -2,8 +2,10 @@ using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.TestCluster;
 using static GitOpsKafka.Tests.Integration.Compatibility.BackupRecording;
+using AclBinding = Confluent.Kafka.Admin.AclBinding;
+using AclOperation = Confluent.Kafka.Admin.AclOperation;
+using ResourceType = Confluent.Kafka.Admin.ResourceType;
 
 namespace GitOpsKafka.Tests.Integration.Compatibility;
 

@@ -1,4 +1,3 @@
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Charts;
 
 namespace GitOpsKafka.Tests.Integration.Compatibility;

@@ -1,9 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Support.Rules;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Configuration;
 

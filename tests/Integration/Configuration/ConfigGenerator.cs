@@ -1,8 +1,8 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Integration.Configuration;

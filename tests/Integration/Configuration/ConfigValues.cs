@@ -1,5 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Tests.Integration.Configuration;
 

@@ -1,6 +1,4 @@
-using System.Text;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 namespace GitOpsKafka.Tests.Integration.Configuration;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Integration.Configuration;

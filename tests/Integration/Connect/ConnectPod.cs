@@ -1,7 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Connect;
 
 /// <summary>

@@ -1,11 +1,5 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Worker.Runner;
 
 namespace GitOpsKafka.Tests.Integration.Connect;
 

@@ -1,12 +1,8 @@
 using System.Diagnostics;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-using static GitOpsKafka.Contracts.ConnectionFailure;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.Kafka.Connections;
+using static GitOpsKafka.Core.Contracts.Connecting.ConnectionFailure;
 
 namespace GitOpsKafka.Tests.Integration.Connections;
 

@@ -1,9 +1,8 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Bus.Reading;
+using GitOpsKafka.Clients.Hosting;
 using GitOpsKafka.Tests.Integration.Bus;
 using GitOpsKafka.Worker;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,9 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Import;
-using GitOpsKafka.Import.Live;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Cli.Import;
+using GitOpsKafka.Cli.Import.Live;
+using GitOpsKafka.Clients.Kafka.Connections;
 
 namespace GitOpsKafka.Tests.Integration.Connections;
 

@@ -1,10 +1,7 @@
 using System.Formats.Asn1;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 
 namespace GitOpsKafka.Tests.Integration.Connections;
 

@@ -1,7 +1,5 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
-using System.Text.Json;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;
 

@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Tests.Integration.Fixtures;
-
 namespace GitOpsKafka.Tests.Integration.Crashes;
 
 /// <summary>Asserts the invariants that the audit log must satisfy after any crash.</summary>

@@ -1,11 +1,6 @@
 using System.Diagnostics;
 using System.Net;
-using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;
 

@@ -1,14 +1,6 @@
 using System.Diagnostics;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kafka.Admin;
 using GitOpsKafka.Tests.Integration.Connect;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Support;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;
 

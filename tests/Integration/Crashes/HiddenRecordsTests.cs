@@ -1,7 +1,4 @@
-using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Integration.Rendering;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;
 

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.Tests.Integration.Fixtures;
-
 namespace GitOpsKafka.Tests.Integration.Crashes;
 
 /// <summary>

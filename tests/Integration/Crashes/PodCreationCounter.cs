@@ -1,6 +1,3 @@
-using System.Collections.Concurrent;
-using System.Net.Http;
-using GitOpsKafka.TestCluster;
 using k8s;
 using k8s.Autorest;
 

@@ -1,7 +1,4 @@
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Support.Pushes;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;
 

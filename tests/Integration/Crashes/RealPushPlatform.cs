@@ -2,10 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Core.Approvals;
 using GitOpsKafka.Tests.Support.Pushes;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;

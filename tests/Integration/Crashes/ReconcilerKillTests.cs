@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using GitOpsKafka.Platform.Events;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;
 

@@ -1,7 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Tests.Integration.Fixtures;
-
 namespace GitOpsKafka.Tests.Integration.Crashes;
 
 /// <summary>

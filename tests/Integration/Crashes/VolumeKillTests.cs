@@ -1,6 +1,3 @@
-using System.Text.Json;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.Integration.Crashes;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Dependencies;
 

@@ -1,16 +1,11 @@
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using Microsoft.Extensions.Options;
-using Xunit.Abstractions;
-using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
+using static GitOpsKafka.Tests.Integration.ExternalClusters.ExternalTeam;
 
-namespace GitOpsKafka.Tests.Integration.External;
+namespace GitOpsKafka.Tests.Integration.ExternalClusters;
 
 /// <summary>Adopts a broker that GitOpsKafka does not run, as the guide describes.</summary>
 [Collection(LivePlatformCollection.Name)]

@@ -1,11 +1,8 @@
 using System.Diagnostics;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
+using GitOpsKafka.Core.Connections;
+using static GitOpsKafka.Tests.Integration.ExternalClusters.ExternalTeam;
 
-namespace GitOpsKafka.Tests.Integration.External;
+namespace GitOpsKafka.Tests.Integration.ExternalClusters;
 
 /// <summary>
 /// Tests that a failed connection names its cause, and that the cluster and a pending topic recover when only that

@@ -1,11 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
+using static GitOpsKafka.Tests.Integration.ExternalClusters.ExternalTeam;
 
-namespace GitOpsKafka.Tests.Integration.External;
+namespace GitOpsKafka.Tests.Integration.ExternalClusters;
 
 /// <summary>Follows the statuses on a real Gitea and the notifications through the adoption of a real broker.</summary>
 [Collection(LivePlatformCollection.Name)]

@@ -1,11 +1,7 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Auditing;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
+using static GitOpsKafka.Tests.Integration.ExternalClusters.ExternalTeam;
 
-namespace GitOpsKafka.Tests.Integration.External;
+namespace GitOpsKafka.Tests.Integration.ExternalClusters;
 
 /// <summary>Reorganizes the resources of a cluster that allows deletion. Kafka's metadata log is the oracle.</summary>
 [Collection(LivePlatformCollection.Name)]

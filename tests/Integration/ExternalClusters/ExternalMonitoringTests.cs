@@ -1,16 +1,11 @@
 using System.Net.Http.Headers;
-using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Core.Canary;
+using static GitOpsKafka.Tests.Integration.ExternalClusters.ExternalTeam;
 
-namespace GitOpsKafka.Tests.Integration.External;
+namespace GitOpsKafka.Tests.Integration.ExternalClusters;
 
 /// <summary>Monitors a broker that GitOpsKafka does not run, with only the permissions that the guides list.</summary>
 [Collection(LivePlatformCollection.Name)]

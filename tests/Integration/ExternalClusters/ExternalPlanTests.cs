@@ -1,12 +1,8 @@
-using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
+using GitOpsKafka.Core.Connections;
+using static GitOpsKafka.Tests.Integration.ExternalClusters.ExternalTeam;
 
-namespace GitOpsKafka.Tests.Integration.External;
+namespace GitOpsKafka.Tests.Integration.ExternalClusters;
 
 /// <summary>Tests that <c>plan --with-kafka</c> says what a real broker will do.</summary>
 [Collection(LivePlatformCollection.Name)]

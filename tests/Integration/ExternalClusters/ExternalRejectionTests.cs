@@ -1,11 +1,7 @@
 using System.Diagnostics;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
+using static GitOpsKafka.Tests.Integration.ExternalClusters.ExternalTeam;
 
-namespace GitOpsKafka.Tests.Integration.External;
+namespace GitOpsKafka.Tests.Integration.ExternalClusters;
 
 /// <summary>Tests a broker that rejects topic settings and denies operations, as a managed service does.</summary>
 [Collection(LivePlatformCollection.Name)]

@@ -1,10 +1,6 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
+using static GitOpsKafka.Tests.Integration.ExternalClusters.ExternalTeam;
 
-namespace GitOpsKafka.Tests.Integration.External;
+namespace GitOpsKafka.Tests.Integration.ExternalClusters;
 
 /// <summary>Tests what keeps an external cluster safe for others, and for GitOpsKafka itself.</summary>
 [Collection(LivePlatformCollection.Name)]

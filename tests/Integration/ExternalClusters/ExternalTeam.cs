@@ -1,14 +1,8 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Support;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Connections;
 using GitOpsKafka.Tests.Support.Generated.Platform;
 
-namespace GitOpsKafka.Tests.Integration.External;
+namespace GitOpsKafka.Tests.Integration.ExternalClusters;
 
 /// <summary>
 /// A namespace with external clusters, topics and users. Resources are named as <c>KIND/NAME</c>. Disposing of the team

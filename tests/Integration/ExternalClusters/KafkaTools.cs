@@ -1,6 +1,4 @@
-using GitOpsKafka.TestCluster;
-
-namespace GitOpsKafka.Tests.Integration.External;
+namespace GitOpsKafka.Tests.Integration.ExternalClusters;
 
 /// <summary>Runs Kafka's own command-line tools as the administrator of a broker.</summary>
 internal sealed class KafkaTools(KafkaBroker broker)

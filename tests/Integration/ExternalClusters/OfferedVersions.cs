@@ -1,9 +1,8 @@
 using System.Buffers.Binary;
-using System.Collections.Concurrent;
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol;
 using GitOpsKafka.Tests.Integration.Protocol;
 
-namespace GitOpsKafka.Tests.Integration.External;
+namespace GitOpsKafka.Tests.Integration.ExternalClusters;
 
 /// <summary>Limits the API versions of a broker to those of an older server. Thread-safe.</summary>
 internal sealed class OfferedVersions(string server)

@@ -1,16 +1,13 @@
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Connections;
 using GitOpsKafka.Queries.KafkaState;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Backups;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Integration.Import;
 using GitOpsKafka.Tests.Integration.Users;
-using Xunit.Abstractions;
-using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
+using static GitOpsKafka.Tests.Integration.ExternalClusters.ExternalTeam;
 
-namespace GitOpsKafka.Tests.Integration.External;
+namespace GitOpsKafka.Tests.Integration.ExternalClusters;
 
 /// <summary>Manages a real broker through a proxy that offers only the API versions of an older server.</summary>
 [Collection(LivePlatformCollection.Name)]

@@ -1,14 +1,14 @@
-using System.Text;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Groups;
+using GitOpsKafka.Clients.Kafka.Protocol.Replicas;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
+using GitOpsKafka.Clients.Kafka.Records;
 using GitOpsKafka.Tests.Integration.Backups;
-using GitOpsKafka.Tests.Integration.Fixtures;
 
-namespace GitOpsKafka.Tests.Integration.External;
+namespace GitOpsKafka.Tests.Integration.ExternalClusters;
 
 /// <summary>
 /// Sends a request in each of its versions to a real broker, which would otherwise negotiate only the newest one.

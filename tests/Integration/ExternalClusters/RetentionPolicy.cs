@@ -1,6 +1,4 @@
-using GitOpsKafka.TestCluster;
-
-namespace GitOpsKafka.Tests.Integration.External;
+namespace GitOpsKafka.Tests.Integration.ExternalClusters;
 
 /// <summary>
 /// A broker plugin that rejects unlimited retention, as the policy of a managed service does. It logs each rejection.

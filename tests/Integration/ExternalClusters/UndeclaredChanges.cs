@@ -1,9 +1,6 @@
-using GitOpsKafka.Controllers.Undeclared;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Worker.Undeclared;
 
-namespace GitOpsKafka.Tests.Integration.External;
+namespace GitOpsKafka.Tests.Integration.ExternalClusters;
 
 /// <summary>Changes an adopted cluster with Kafka's own tools, and checks the reports in the audit log.</summary>
 internal sealed class UndeclaredChanges(LivePlatform platform, ExternalTeam team, KafkaTools tools)

@@ -1,10 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.External;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
+using GitOpsKafka.Tests.Integration.ExternalClusters;
 
 namespace GitOpsKafka.Tests.Integration.ExternalServices;
 

@@ -1,18 +1,10 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.External;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Clients.Http;
+using GitOpsKafka.Clients.Registries;
+using GitOpsKafka.Core.Connections;
+using GitOpsKafka.Core.Kinds.Schemas;
+using GitOpsKafka.Tests.Integration.ExternalClusters;
 using GitOpsKafka.Tests.Integration.Schemas;
-using GitOpsKafka.Tests.Support;
 using Microsoft.AspNetCore.Http;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.ExternalServices;
 

@@ -1,11 +1,7 @@
-using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.External;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Clients.Registries;
+using GitOpsKafka.Core.Kinds.Schemas;
+using GitOpsKafka.Tests.Integration.ExternalClusters;
 using GitOpsKafka.Tests.Integration.Schemas;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.ExternalServices;
 

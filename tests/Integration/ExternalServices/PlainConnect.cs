@@ -1,7 +1,5 @@
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
-using System.Text;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.ExternalServices;
 

@@ -1,16 +1,9 @@
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Connect;
-using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Connect;
+using GitOpsKafka.Clients.Http;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Registries;
+using GitOpsKafka.Core.Kinds.Schemas;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Options;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 
 /// <summary>Adds listeners to a real broker, in addition to its initial plaintext listener.</summary>

@@ -1,10 +1,5 @@
-using System.Text.Json;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
+using GitOpsKafka.Worker.Runner;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 

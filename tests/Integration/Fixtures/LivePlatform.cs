@@ -1,9 +1,6 @@
 using System.Security.Cryptography;
-using System.Text;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.Kubernetes;
 using GitOpsKafka.Tests.Support.Tracing;
 using Microsoft.Extensions.Options;
 

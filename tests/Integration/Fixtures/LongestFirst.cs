@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 [assembly: TestCollectionOrderer(
     "GitOpsKafka.Tests.Integration.Fixtures.LongestFirst",
     "GitOpsKafka.Tests.Integration"

@@ -1,5 +1,4 @@
-using GitOpsKafka.Standalone.Demo;
-using GitOpsKafka.Tests.Support;
+using GitOpsKafka.Cli.Demo;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 

@@ -1,12 +1,7 @@
-using System.Collections.Concurrent;
-using System.Text;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Core.Connections;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 

@@ -1,7 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 
 /// <summary>Records every observed status of an object, in order. Thread-safe.</summary>

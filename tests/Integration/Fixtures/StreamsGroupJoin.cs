@@ -1,5 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 

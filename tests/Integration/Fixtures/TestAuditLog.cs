@@ -1,6 +1,6 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Reading;
 using GitOpsKafka.Queries.Audit;
 using Microsoft.Extensions.Logging.Abstractions;
 

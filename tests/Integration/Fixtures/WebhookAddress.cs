@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 

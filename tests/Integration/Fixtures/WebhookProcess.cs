@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 
 /// <summary>Runs the webhook with a certificate from files, for a real API server to call.</summary>

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 

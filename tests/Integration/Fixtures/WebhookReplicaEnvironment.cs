@@ -1,9 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Kinds.Topics;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 

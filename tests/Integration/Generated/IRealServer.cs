@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace GitOpsKafka.Tests.Integration.Generated;
 
 /// <summary>A real server that a history writes to. It is observed without the product's clients.</summary>

@@ -1,14 +1,7 @@
-using System.Collections.Immutable;
-using System.Text;
-using System.Text.Json;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 using GitOpsKafka.Tests.Integration.Generated.Kafka;
 using GitOpsKafka.Tests.Integration.Generated.Kubernetes;
 using GitOpsKafka.Tests.Integration.Generated.Services;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using GitOpsKafka.Tests.Integration.Generated.Comparison;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Oracles;

@@ -1,9 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Integration.Generated.Kubernetes;
 
 namespace GitOpsKafka.Tests.Integration.Generated;

@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Generated.Kafka;
 using GitOpsKafka.Tests.Integration.Generated.Kubernetes;
 using GitOpsKafka.Tests.Integration.Generated.Services;

@@ -1,8 +1,6 @@
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Generated;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Platform;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Generated;
 

@@ -1,9 +1,4 @@
-using System.Globalization;
-using System.Text.Json;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;

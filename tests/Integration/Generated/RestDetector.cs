@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using GitOpsKafka.Platform.Events;
 
 namespace GitOpsKafka.Tests.Integration.Generated;
 

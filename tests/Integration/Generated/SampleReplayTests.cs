@@ -1,5 +1,4 @@
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Generated;
 

@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Sources;
 
 namespace GitOpsKafka.Tests.Integration.Git;
 

@@ -1,6 +1,5 @@
-using GitOpsKafka.Adapters.Git;
+using GitOpsKafka.Clients.Git;
 using GitOpsKafka.Reconciler.Git;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Git;
 
 namespace GitOpsKafka.Tests.Integration.Git;

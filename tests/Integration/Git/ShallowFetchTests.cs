@@ -1,6 +1,6 @@
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Git;
 using LibGit2Sharp;
+using Commit = LibGit2Sharp.Commit;
 
 namespace GitOpsKafka.Tests.Integration.Git;
 

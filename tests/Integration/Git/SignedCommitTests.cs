@@ -1,7 +1,6 @@
-using System.Text;
 using GitOpsKafka.Reconciler.Git.Signing;
-using GitOpsKafka.TestCluster;
 using LibGit2Sharp;
+using Commit = LibGit2Sharp.Commit;
 
 namespace GitOpsKafka.Tests.Integration.Git;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Git;
 
 namespace GitOpsKafka.Tests.Integration.Git;

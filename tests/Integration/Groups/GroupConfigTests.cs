@@ -1,7 +1,5 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Tests.Integration.Crashes;
-using Xunit.Abstractions;
 using static GitOpsKafka.Tests.Integration.Groups.GroupScenario;
 
 namespace GitOpsKafka.Tests.Integration.Groups;

@@ -1,13 +1,7 @@
-using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Kinds.Groups;
 using GitOpsKafka.Tests.Integration.Backups;
 using GitOpsKafka.Tests.Integration.Crashes;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Support;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Groups;
 

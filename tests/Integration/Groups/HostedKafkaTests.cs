@@ -1,13 +1,9 @@
-using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Queries.KafkaState;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Backups;
-using GitOpsKafka.Tests.Integration.External;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Integration.ExternalClusters;
 using GitOpsKafka.Tests.Integration.Import;
 using GitOpsKafka.Tests.Integration.Users;
 

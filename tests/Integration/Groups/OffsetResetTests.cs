@@ -1,13 +1,7 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Kinds.Groups;
 using GitOpsKafka.Tests.Integration.Backups;
 using GitOpsKafka.Tests.Integration.Crashes;
-using GitOpsKafka.Tests.Integration.External;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
+using GitOpsKafka.Tests.Integration.ExternalClusters;
 using static GitOpsKafka.Tests.Integration.Groups.GroupScenario;
 
 namespace GitOpsKafka.Tests.Integration.Groups;

@@ -1,7 +1,5 @@
-using System.Collections.Concurrent;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections;
+using GitOpsKafka.Clients.Kafka.Connections;
 
 namespace GitOpsKafka.Tests.Integration.Import;
 

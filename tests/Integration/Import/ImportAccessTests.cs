@@ -1,11 +1,7 @@
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration.Import;

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Import;
 
 /// <summary>Runs the built CLI, and the commands that its report prints.</summary>

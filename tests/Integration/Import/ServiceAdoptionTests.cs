@@ -1,12 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Core.Kinds.Schemas;
 using GitOpsKafka.Tests.Integration.ExternalServices;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Integration.Schemas;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Import;
 

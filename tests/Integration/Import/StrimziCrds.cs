@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Import;
 
 /// <summary>Installs CRDs that have the names of Strimzi's kinds and accept any field.</summary>

@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Import;
 
 /// <summary>Tests <c>import --from strimzi</c> against a real API server.</summary>

@@ -1,8 +1,3 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Integration.Import;
 
 /// <summary>Topics, ACLs and quotas that Kafka accepts, but that are awkward in YAML, Kubernetes or a file name.</summary>

@@ -1,12 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Charts;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Install;
 

@@ -1,5 +1,8 @@
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
+using AclBinding = Confluent.Kafka.Admin.AclBinding;
+using AclOperation = Confluent.Kafka.Admin.AclOperation;
+using ResourceType = Confluent.Kafka.Admin.ResourceType;
 
 namespace GitOpsKafka.Tests.Integration.Migration;
 

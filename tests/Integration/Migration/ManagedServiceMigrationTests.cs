@@ -1,6 +1,3 @@
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.Integration.Migration;
 
 /// <summary>A broker with TLS, SCRAM and ACLs stands in for the service.</summary>

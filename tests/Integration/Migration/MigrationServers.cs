@@ -1,5 +1,3 @@
-using GitOpsKafka.Tests.Integration.Fixtures;
-
 namespace GitOpsKafka.Tests.Integration.Migration;
 
 /// <summary>

@@ -1,7 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.Integration.Migration;
 
 /// <summary>

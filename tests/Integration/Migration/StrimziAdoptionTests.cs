@@ -1,6 +1,3 @@
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.Integration.Migration;
 
 [Collection(CollectionName)]

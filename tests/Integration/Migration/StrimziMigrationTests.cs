@@ -1,7 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Integration.Import;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Migration;
 

@@ -1,6 +1,3 @@
-using GitOpsKafka.TestCluster;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.Integration.Migration;
 
 [Collection(CollectionName)]

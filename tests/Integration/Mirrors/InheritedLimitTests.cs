@@ -1,5 +1,4 @@
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Clients.Kafka.Admin;
 using GitOpsKafka.Tests.Integration.Bus;
 
 namespace GitOpsKafka.Tests.Integration.Mirrors;

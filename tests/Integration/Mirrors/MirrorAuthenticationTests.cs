@@ -1,6 +1,4 @@
 using Confluent.Kafka;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Mirrors;
 

@@ -1,11 +1,7 @@
 using Confluent.Kafka;
-using GitOpsKafka.Controllers.Mirrors;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Kinds.Mirrors;
 using GitOpsKafka.Tests.Integration.Backups;
+using GitOpsKafka.Worker.Mirrors;
 
 namespace GitOpsKafka.Tests.Integration.Mirrors;
 

@@ -1,13 +1,9 @@
-using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Mirrors;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Core.Kinds.Mirrors;
 using GitOpsKafka.Tests.Integration.Backups;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Worker.Mirrors;
 
 namespace GitOpsKafka.Tests.Integration.Mirrors;
 

@@ -1,6 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Kinds.Mirrors;
 using GitOpsKafka.Tests.Integration.Backups;
 
 namespace GitOpsKafka.Tests.Integration.Mirrors;

@@ -1,19 +1,11 @@
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Mirrors;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Support;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Kinds.Mirrors;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Worker.Mirrors;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration.Mirrors;

@@ -1,7 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Core.Kinds.Mirrors;
 
 namespace GitOpsKafka.Tests.Integration.Mirrors;
 

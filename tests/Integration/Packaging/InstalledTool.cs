@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Packaging;
 

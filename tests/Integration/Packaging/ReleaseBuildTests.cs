@@ -1,6 +1,4 @@
 using System.Runtime.InteropServices;
-using GitOpsKafka.TestCluster;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Packaging;
 
@@ -27,7 +25,7 @@ public sealed class ReleaseBuildTests(ITestOutputHelper output)
         var release = folder.File("release");
         await RunAsync(folder.Path, "git", "clone", "--depth", "1", $"file://{Checkout.Root}", clone);
 
-        await RunAsync(clone, "./release.sh", "tool", "archives", "--runtime", Runtime, "--output", release);
+        await RunAsync(clone, "hack/release.sh", "tool", "archives", "--runtime", Runtime, "--output", release);
 
         Assert.Equal("", await RunAsync(clone, "git", "status", "--porcelain"));
         Directory.Delete(clone, recursive: true);

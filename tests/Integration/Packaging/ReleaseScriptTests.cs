@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Packaging;
 
@@ -63,7 +62,7 @@ public sealed class ReleaseScriptTests : IDisposable
         await File.WriteAllTextAsync(Path.Combine(folder, "earlier.zip"), "a part of an earlier run");
         await File.WriteAllTextAsync(Path.Combine(folder, "checksums.txt"), "outdated");
 
-        (await RunAsync("./release.sh", "schema", "--output", folder)).EnsureSuccess();
+        (await RunAsync("hack/release.sh", "schema", "--output", folder)).EnsureSuccess();
 
         string[] names = ["earlier.zip", "gitopskafka.schema.json"];
         Assert.Equal(
@@ -79,7 +78,7 @@ public sealed class ReleaseScriptTests : IDisposable
     [InlineData("--output", "--output needs a directory")]
     public async Task Invalid_usage_is_reported(string arguments, string message)
     {
-        var run = await RunAsync("./release.sh", ["schema", "--output", _output.Path, .. arguments.Split(' ')]);
+        var run = await RunAsync("hack/release.sh", ["schema", "--output", _output.Path, .. arguments.Split(' ')]);
 
         Assert.Equal(2, run.ExitCode);
         Assert.Contains(message, run.Error, StringComparison.Ordinal);

@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Packaging;
 
 /// <summary>Tests <c>tests/runner/shards</c>, which divides the soak tier.</summary>

@@ -1,6 +1,5 @@
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Packaging;
 

@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Packaging;
 

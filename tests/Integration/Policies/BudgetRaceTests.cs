@@ -1,7 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.Integration.Policies;
 
 /// <summary>Tests changes that compete for a storage budget. It adds a worker, so it has its own servers.</summary>

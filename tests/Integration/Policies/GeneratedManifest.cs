@@ -1,6 +1,4 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Integration.Policies;
 

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace GitOpsKafka.Tests.Integration.Policies;
 
 /// <summary>A policy in the terms of the test, so that the oracle shares no code with the rules. Immutable.</summary>

@@ -1,12 +1,6 @@
 using System.Net.Http.Headers;
-using System.Text.Json;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
 using Results = System.Collections.Generic.Dictionary<string, GitOpsKafka.Tests.Integration.Policies.PolicyResult>;
 
 namespace GitOpsKafka.Tests.Integration.Policies;

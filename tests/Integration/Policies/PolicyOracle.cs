@@ -1,9 +1,10 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.External;
+using GitOpsKafka.Tests.Integration.ExternalClusters;
+using AclBinding = Confluent.Kafka.Admin.AclBinding;
+using AclOperation = Confluent.Kafka.Admin.AclOperation;
+using ResourceType = Confluent.Kafka.Admin.ResourceType;
 
 namespace GitOpsKafka.Tests.Integration.Policies;
 

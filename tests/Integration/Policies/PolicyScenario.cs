@@ -1,4 +1,3 @@
-using System.Globalization;
 using Limit = GitOpsKafka.Tests.Integration.Policies.GeneratedPolicy.Limit;
 
 namespace GitOpsKafka.Tests.Integration.Policies;

@@ -1,9 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using static GitOpsKafka.Tests.Integration.Policies.TenantClient;
 
 namespace GitOpsKafka.Tests.Integration.Policies;

@@ -1,7 +1,5 @@
 using System.Net.Http.Json;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.ExternalServices;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Previews;
 

@@ -1,12 +1,6 @@
-using System.Text;
-using System.Text.Json;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Previews;
 

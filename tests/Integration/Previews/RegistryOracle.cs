@@ -1,10 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Registries;
 using GitOpsKafka.Tests.Integration.Schemas;
 
 namespace GitOpsKafka.Tests.Integration.Previews;

@@ -1,7 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.TestCluster;
-using Xunit.Abstractions;
-
 namespace GitOpsKafka.Tests.Integration.Previews;
 
 /// <summary>Compares each plan with what a real registry does when it receives the write afterward.</summary>

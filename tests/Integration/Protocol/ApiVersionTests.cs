@@ -1,8 +1,7 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kafka.Protocol;
 
 namespace GitOpsKafka.Tests.Integration.Protocol;
 

@@ -1,11 +1,8 @@
 using System.Collections;
-using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using System.Text;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kafka.Protocol;
 
 namespace GitOpsKafka.Tests.Integration.Protocol;
 

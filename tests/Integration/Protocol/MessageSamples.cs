@@ -1,10 +1,15 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Backup.Restore;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Configs;
+using GitOpsKafka.Clients.Kafka.Protocol.Groups;
+using GitOpsKafka.Clients.Kafka.Protocol.Quorums;
+using GitOpsKafka.Clients.Kafka.Protocol.Replicas;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
+using GitOpsKafka.Clients.Kafka.Protocol.Users;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Tests.Integration.Protocol;
 

@@ -1,8 +1,5 @@
-using System.Globalization;
 using System.IO.Compression;
-using System.Text.Json;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kafka.Protocol;
 
 namespace GitOpsKafka.Tests.Integration.Protocol;
 

@@ -1,6 +1,3 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Quorums;
 
 /// <summary>Servers on loopback that keep their port and their data when they restart. Not thread-safe.</summary>

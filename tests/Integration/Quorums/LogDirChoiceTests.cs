@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Adapters.Kafka.Moving;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.Kafka.Moving;
+using GitOpsKafka.Core.Balancing.Moves;
 
 namespace GitOpsKafka.Tests.Integration.Quorums;
 

@@ -1,12 +1,6 @@
-using System.Globalization;
-using System.Text.Json.Nodes;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.ZooKeeper;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.TestCluster;
-using Xunit.Abstractions;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.Kafka.ZooKeeper;
 
 namespace GitOpsKafka.Tests.Integration.Quorums;
 

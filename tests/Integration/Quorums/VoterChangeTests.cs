@@ -1,10 +1,8 @@
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Credentials;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Credentials;
+using GitOpsKafka.Core.Rules.KafkaSettings;
+using CertificateAuthority = GitOpsKafka.Core.Certificates.CertificateAuthority;
 
 namespace GitOpsKafka.Tests.Integration.Quorums;
 

@@ -1,8 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Topics;
 using GitOpsKafka.Reconciler.Rendering;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Git;
 using static GitOpsKafka.Tests.Support.Git.SampleRepository;
 

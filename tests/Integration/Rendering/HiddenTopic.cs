@@ -1,6 +1,4 @@
-using System.Text;
 using System.Text.RegularExpressions;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Rendering;
 

@@ -1,12 +1,6 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Desired;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Rendering;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Git;
 using static GitOpsKafka.Tests.Integration.Rendering.HiddenTopic;
 

@@ -1,6 +1,3 @@
-using System.Text;
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Rendering;
 
 /// <summary>Reads properties files with Java's loader, and JAAS options with Kafka's parser.</summary>

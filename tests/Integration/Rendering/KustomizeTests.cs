@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Schemas;
+using GitOpsKafka.Core.Kinds.Topics;
 using GitOpsKafka.Reconciler.Loop;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Git;
 using static GitOpsKafka.Tests.Support.Git.SampleRepository;
 

@@ -1,4 +1,3 @@
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Git;
 
 namespace GitOpsKafka.Tests.Integration.Rendering;

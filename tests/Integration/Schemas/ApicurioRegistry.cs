@@ -1,7 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Registries;
 
 namespace GitOpsKafka.Tests.Integration.Schemas;
 

@@ -1,16 +1,8 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Core.CrdSchemas;
 using GitOpsKafka.Tests.Integration.Applying;
-using Xunit.Abstractions;
+using GitOpsKafka.Worker.Runner.Applying;
+using GitOpsKafka.Worker.Runner.Reporting;
 
 namespace GitOpsKafka.Tests.Integration.Schemas;
 

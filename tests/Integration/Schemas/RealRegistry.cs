@@ -1,9 +1,5 @@
-using System.Globalization;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Registries;
+using GitOpsKafka.Core.Kinds.Karapace.Rendering;
 using static GitOpsKafka.Tests.Support.Rules.RegistrySamples;
 using static GitOpsKafka.Tests.Support.Rules.Samples;
 

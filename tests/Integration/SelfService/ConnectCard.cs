@@ -1,10 +1,8 @@
 using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.InteropServices;
-using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Kinds.Users.Rendering;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Core.Kinds.Users.Rendering;
 
 namespace GitOpsKafka.Tests.Integration.SelfService;
 

@@ -1,8 +1,5 @@
-using System.Text.Json;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Auditing;
-using GitOpsKafka.Tests.Integration.External;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Integration.ExternalClusters;
 
 namespace GitOpsKafka.Tests.Integration.SelfService;
 

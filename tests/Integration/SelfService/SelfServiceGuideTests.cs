@@ -1,8 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Backups;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.SelfService;
 

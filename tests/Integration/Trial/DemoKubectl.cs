@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Trial;
 
 /// <summary>Runs the real kubectl with the kubeconfig of a demo. A test is skipped if kubectl is missing.</summary>

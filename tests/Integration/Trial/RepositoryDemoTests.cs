@@ -1,11 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
-using System.Text;
-using System.Text.Json;
 using System.Text.RegularExpressions;
-using GitOpsKafka.TestCluster;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Trial;
 

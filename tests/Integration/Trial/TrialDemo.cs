@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.TestCluster;
 using LibGit2Sharp;
 
 namespace GitOpsKafka.Tests.Integration.Trial;

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Trial;
 using GitOpsKafka.Tests.Support.Consoles;
 using Microsoft.Playwright;

@@ -1,14 +1,10 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.Lag;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Lag;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Clients.Lag;
+using GitOpsKafka.Core.Lag;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Groups;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.KafkaState;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Consoles;
 using GitOpsKafka.Ui.Hosting;
 using GitOpsKafka.Ui.Pages.Resources;

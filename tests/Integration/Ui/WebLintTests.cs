@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Ui;
 
 /// <summary>Checks the scripts and the stylesheets of the console.</summary>

@@ -1,8 +1,4 @@
-using System.Text.Json;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.UpdateRules;
 

@@ -1,11 +1,3 @@
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Admission;
 using GitOpsKafka.Tests.Support.Rules;
 

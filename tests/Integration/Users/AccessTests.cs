@@ -1,9 +1,4 @@
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Clients.Kafka.Admin;
 
 namespace GitOpsKafka.Tests.Integration.Users;
 

@@ -1,8 +1,4 @@
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Users;
 

@@ -1,7 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kafka.Admin;
 
 namespace GitOpsKafka.Tests.Integration.Users;
 

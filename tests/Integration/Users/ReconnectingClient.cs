@@ -1,7 +1,5 @@
-using System.Collections.Concurrent;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Certificates;
 
 namespace GitOpsKafka.Tests.Integration.Users;
 

@@ -1,10 +1,6 @@
-using System.Text;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Clients.Kafka.Admin;
 
 namespace GitOpsKafka.Tests.Integration.Users;
 

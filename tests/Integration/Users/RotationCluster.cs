@@ -1,23 +1,15 @@
-using System.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Controllers.Users;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Tests.Integration.Certificates;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Support.Workers;
+using GitOpsKafka.Worker.Users;
+using GitOpsKafka.Worker.Writes;
 using Microsoft.Extensions.DependencyInjection;
-using CertificateAuthority = GitOpsKafka.Platform.Certificates.CertificateAuthority;
+using CertificateAuthority = GitOpsKafka.Core.Certificates.CertificateAuthority;
 
 namespace GitOpsKafka.Tests.Integration.Users;
 

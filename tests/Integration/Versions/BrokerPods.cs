@@ -1,8 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Versions;
 
 /// <summary>

@@ -1,12 +1,4 @@
-using System.Collections.Immutable;
-using System.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Operations;
 using static GitOpsKafka.Tests.Simulation.Approvals.GuardedPlatform;
 
 namespace GitOpsKafka.Tests.Simulation.Approvals;

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Operations;
 using static GitOpsKafka.Tests.Simulation.Approvals.GuardedPlatform;
 
 namespace GitOpsKafka.Tests.Simulation.Approvals;

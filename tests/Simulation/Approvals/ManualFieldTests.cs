@@ -1,8 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 using GitOpsKafka.Queries.Diagnosis;
 using static GitOpsKafka.Tests.Simulation.Approvals.GuardedPlatform;
 

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Mirrors;
 using static GitOpsKafka.Tests.Simulation.Approvals.GuardedPlatform;
 
 namespace GitOpsKafka.Tests.Simulation.Approvals;

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
 using static GitOpsKafka.Tests.Simulation.Approvals.GuardedPlatform;
 using Files = System.Collections.Immutable.ImmutableSortedDictionary<string, string>;
 

@@ -1,12 +1,8 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Views;
-using GitOpsKafka.Simulation.Kubernetes;
 
 namespace GitOpsKafka.Tests.Simulation.Audit;
 

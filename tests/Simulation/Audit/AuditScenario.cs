@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Tests.Simulation.ExternalServices;
 

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Balancing.Moves;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Tests.Simulation.Audit;

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.History;

@@ -1,16 +1,7 @@
-using System.Collections.Immutable;
-using System.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Backups;
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Cli.Simulation.Backups;
+using GitOpsKafka.Cli.Simulation.Time;
+using GitOpsKafka.Core.Kinds.Backups;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
 using GitOpsKafka.Tests.Support.Histories;
 using GitOpsKafka.Tests.Support.Time;
 

@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Backups;
 
 namespace GitOpsKafka.Tests.Simulation.Backups;
 

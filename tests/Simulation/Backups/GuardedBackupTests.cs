@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Backups;
-using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Backups;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Simulation.Approvals;
 using GitOpsKafka.Tests.Support.Generated.Platform;
 using static GitOpsKafka.Tests.Simulation.Backups.BackupPlatform;

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Groups;
 
 namespace GitOpsKafka.Tests.Simulation.Backups;
 

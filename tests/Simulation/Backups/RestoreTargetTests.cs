@@ -1,8 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.BackupProtocol;
 using static GitOpsKafka.Tests.Simulation.Backups.BackupPlatform;
 
 namespace GitOpsKafka.Tests.Simulation.Backups;

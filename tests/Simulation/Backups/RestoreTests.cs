@@ -1,8 +1,5 @@
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
 using static GitOpsKafka.Tests.Simulation.Backups.BackupPlatform;
 
 namespace GitOpsKafka.Tests.Simulation.Backups;

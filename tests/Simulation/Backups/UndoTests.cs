@@ -1,11 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups;
 using GitOpsKafka.Tests.Support.Histories;
 using static GitOpsKafka.Tests.Simulation.Backups.BackupPlatform;
 

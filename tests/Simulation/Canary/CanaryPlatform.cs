@@ -1,14 +1,9 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Sla;
 using GitOpsKafka.Tests.Support.Histories;
 using GitOpsKafka.Tests.Support.Time;
+using GitOpsKafka.Worker.Scheduling;
 
 namespace GitOpsKafka.Tests.Simulation.Canary;
 

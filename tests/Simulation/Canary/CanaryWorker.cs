@@ -1,13 +1,10 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Clusters.Canary;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Hosting;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Sla;
 using GitOpsKafka.Tests.Support.Histories;
 using GitOpsKafka.Tests.Support.Workers;
+using GitOpsKafka.Worker.Clusters.Canary;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 

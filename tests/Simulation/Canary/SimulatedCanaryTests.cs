@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Sla;
 using GitOpsKafka.Tests.Support.Histories;
 using static GitOpsKafka.Tests.Simulation.Canary.CanaryPlatform;
 

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kafka;
-using GitOpsKafka.Simulation.Nodes;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka.Replicas;
+using GitOpsKafka.Cli.Simulation.Nodes;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Simulation.Operations;
 using GitOpsKafka.Tests.Support.Generated.Platform;

@@ -1,7 +1,5 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
+using GitOpsKafka.Core.Rendering;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Simulation.Operations;
 using GitOpsKafka.Tests.Support.Generated.Platform;

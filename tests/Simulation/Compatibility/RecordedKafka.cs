@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka;
 using GitOpsKafka.Tests.Simulation.Operations;
 
 namespace GitOpsKafka.Tests.Simulation.Compatibility;

@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Tests.Simulation.Groups;
 using static GitOpsKafka.Tests.Simulation.Groups.GroupPlatform;
 

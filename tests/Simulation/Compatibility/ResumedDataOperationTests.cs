@@ -1,13 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Migrations.Groups;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka;
 using GitOpsKafka.Tests.Simulation.Operations;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Platform;
+using GitOpsKafka.Worker.Migrations.Groups;
 
 namespace GitOpsKafka.Tests.Simulation.Compatibility;
 

@@ -1,9 +1,7 @@
-using GitOpsKafka.Controllers.Migrations;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Kinds.Clusters;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Simulation.Operations;
-using GitOpsKafka.Tests.Support;
+using GitOpsKafka.Worker.Migrations;
 
 namespace GitOpsKafka.Tests.Simulation.Compatibility;
 

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Simulation.Groups.GroupPlatform;
 
 namespace GitOpsKafka.Tests.Simulation.Deletions;

@@ -1,6 +1,3 @@
-using System.Text;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Regressions;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;

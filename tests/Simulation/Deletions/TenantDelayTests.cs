@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka;
 using GitOpsKafka.Tests.Simulation.Groups;
 
 namespace GitOpsKafka.Tests.Simulation.Deletions;

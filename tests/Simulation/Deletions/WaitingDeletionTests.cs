@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using static GitOpsKafka.Tests.Simulation.Groups.GroupPlatform;
 

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Topics;
 using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.EventClusters;

@@ -1,9 +1,5 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Core.EventClusters;
 using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.EventClusters;

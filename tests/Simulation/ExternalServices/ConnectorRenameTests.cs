@@ -1,7 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Simulation.ExternalServices;
 
 /// <summary>A connector that would start over under a new name waits until the removal of the old one is approved.</summary>

@@ -1,8 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Connect;
+using GitOpsKafka.Cli.Simulation.Connect;
 using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.ExternalServices;

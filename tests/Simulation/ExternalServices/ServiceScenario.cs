@@ -1,8 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Backups;
-using GitOpsKafka.Tests.Support;
 
 namespace GitOpsKafka.Tests.Simulation.ExternalServices;
 

@@ -1,7 +1,5 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Connect;
+using GitOpsKafka.Cli.Simulation.Connect;
+using GitOpsKafka.Core.Kinds.Schemas;
 
 namespace GitOpsKafka.Tests.Simulation.ExternalServices;
 

@@ -1,11 +1,10 @@
 using GitOpsKafka.Cli.Plans;
-using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters;
 using GitOpsKafka.Tests.Support.Generated;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Chains;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 using GitOpsKafka.Tests.Support.Generated.Platform;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;
 

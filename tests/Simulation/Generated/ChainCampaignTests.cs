@@ -1,7 +1,5 @@
-using System.Collections.Concurrent;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Chains;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;
 

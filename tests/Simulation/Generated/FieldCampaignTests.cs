@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using GitOpsKafka.Tests.Support.Generated;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;
 

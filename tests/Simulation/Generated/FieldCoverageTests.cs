@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;
 

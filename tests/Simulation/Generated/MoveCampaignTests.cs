@@ -1,6 +1,5 @@
 using GitOpsKafka.Tests.Support.Generated;
 using GitOpsKafka.Tests.Support.Generated.Model.Chains;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;
 

@@ -1,5 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 using GitOpsKafka.Tests.Support.Generated.Model.Oracles;

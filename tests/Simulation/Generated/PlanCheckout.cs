@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
-using System.Text;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Plans;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using LibGit2Sharp;
 

@@ -1,12 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kafka;
-using GitOpsKafka.Tests.Support;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Core.Kinds.Groups;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Platform;
 

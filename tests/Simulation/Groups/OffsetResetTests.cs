@@ -1,7 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Groups;
 using GitOpsKafka.Tests.Simulation.Generated.Regressions;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Oracles;

@@ -1,13 +1,7 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Kinds.Groups;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Support.Generated;
-using Xunit.Abstractions;
 using static GitOpsKafka.Tests.Simulation.Groups.GroupPlatform;
 
 namespace GitOpsKafka.Tests.Simulation.Groups;

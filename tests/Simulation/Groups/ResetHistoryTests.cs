@@ -1,9 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Tests.Support.Generated.Platform;
 using GitOpsKafka.Tests.Support.Histories;
 using static GitOpsKafka.Tests.Simulation.Groups.GroupPlatform;

@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Certificates;
 using GitOpsKafka.Tests.Simulation.Backups;
 using GitOpsKafka.Tests.Support.Generated.Platform;
 using GitOpsKafka.Tests.Support.Histories;

@@ -1,7 +1,4 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Identity;
 using GitOpsKafka.Tests.Simulation.Backups;
 using GitOpsKafka.Tests.Support.Bus;
 using GitOpsKafka.Tests.Support.Faults;

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.ExternalServices;
 
 namespace GitOpsKafka.Tests.Simulation.Handovers;

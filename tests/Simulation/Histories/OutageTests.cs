@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
 using GitOpsKafka.Tests.Support.Histories;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Histories;
 

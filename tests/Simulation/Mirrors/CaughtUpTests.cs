@@ -1,14 +1,7 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Mirrors;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Connect;
+using GitOpsKafka.Cli.Simulation.Connect;
+using GitOpsKafka.Core.Kinds.Mirrors;
 using GitOpsKafka.Tests.Support.Histories;
+using GitOpsKafka.Worker.Mirrors;
 
 namespace GitOpsKafka.Tests.Simulation.Mirrors;
 

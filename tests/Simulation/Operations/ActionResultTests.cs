@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Status;
-
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
 public sealed class ActionResultTests

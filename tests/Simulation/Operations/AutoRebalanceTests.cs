@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Core.Balancing.Moves;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 

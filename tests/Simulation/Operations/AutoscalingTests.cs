@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Connect;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Tests.Support.Generated.Model;
 

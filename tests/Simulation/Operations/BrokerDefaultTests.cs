@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Topics;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Platform;
 

@@ -1,6 +1,5 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Tests.Support.Generated.Model;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;

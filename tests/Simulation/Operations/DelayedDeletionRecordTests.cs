@@ -1,10 +1,7 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
-using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Simulation.Audit;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes;
 using GitOpsKafka.Tests.Support.Generated.Model;

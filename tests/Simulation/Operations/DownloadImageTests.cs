@@ -1,8 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Tests.Support;
-
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
 /// <summary>Tests when the download container of brokers gets the image of an upgraded GitOpsKafka.</summary>

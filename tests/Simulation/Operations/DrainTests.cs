@@ -1,7 +1,5 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Operations;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 

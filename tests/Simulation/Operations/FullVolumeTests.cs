@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
 /// <summary>Replicas move to brokers whose two volumes have enough room only in total.</summary>

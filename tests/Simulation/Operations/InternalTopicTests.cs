@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters;
 using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;

@@ -1,8 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
 /// <summary>Binds the PVCs of a cluster to volumes with node affinity, and deletes their machines.</summary>

@@ -1,9 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Rendering;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
 public sealed class PodSettingTests

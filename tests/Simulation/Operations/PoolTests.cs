@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 

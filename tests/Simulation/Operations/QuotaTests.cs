@@ -1,10 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Quotas;
 using GitOpsKafka.Tests.Simulation.Generated.Regressions;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;

@@ -1,10 +1,7 @@
 using System.Net;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Core.Rendering;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 

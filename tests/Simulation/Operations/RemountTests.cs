@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
 /// <summary>A file system that a storage outage has made read-only works again in a new pod.</summary>

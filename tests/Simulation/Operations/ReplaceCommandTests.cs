@@ -1,9 +1,8 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Clusters;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Clients.Hosting;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 

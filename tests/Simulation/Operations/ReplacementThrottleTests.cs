@@ -1,5 +1,5 @@
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Balancing.Moves;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 

@@ -1,10 +1,5 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Core.Rendering;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 

@@ -1,12 +1,6 @@
 using System.Net;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
 using GitOpsKafka.Tests.Simulation.Generated;
-using GitOpsKafka.Tests.Support;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Certificates;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;

@@ -1,8 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
 /// <summary>The scheduler reports only the first reason for each machine, which need not be the volume.</summary>

@@ -1,7 +1,5 @@
 using System.Net;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 

@@ -1,8 +1,5 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Balancing.Moves;
+using GitOpsKafka.Core.Kinds.Clusters.Volumes;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 

@@ -1,8 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Groups;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using static GitOpsKafka.Tests.Simulation.Groups.GroupPlatform;

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Simulation.Policies;
 
 /// <summary>Lists no topics, as a lagging broker can, so that only the lock decides a race for a budget.</summary>

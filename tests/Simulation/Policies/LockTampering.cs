@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-
 namespace GitOpsKafka.Tests.Simulation.Policies;
 
 /// <summary>A part of the budget lock that a simulation disables, to show that its checks need that part.</summary>

@@ -1,6 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Tests.Simulation.Pushes;
 

@@ -1,8 +1,5 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Globalization;
 using GitOpsKafka.Tests.Support.Pushes;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Pushes;
 

@@ -1,11 +1,5 @@
-using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
 using GitOpsKafka.Tests.Support.Bus;
 using GitOpsKafka.Tests.Support.Faults;
 using GitOpsKafka.Tests.Support.Generated.Platform;

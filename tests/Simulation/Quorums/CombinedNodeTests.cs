@@ -1,7 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
 using GitOpsKafka.Tests.Simulation.Generated.Regressions;
 using GitOpsKafka.Tests.Simulation.Security;
 using GitOpsKafka.Tests.Support.Generated.Model;

@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
 
 namespace GitOpsKafka.Tests.Simulation.Restores;
 

@@ -1,7 +1,4 @@
-using System.Text;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Tests.Simulation.ExternalServices;
 
 namespace GitOpsKafka.Tests.Simulation.Restores;

@@ -1,10 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
 using GitOpsKafka.Tests.Simulation.Generated.Regressions;
-using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;

@@ -1,10 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kafka;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Nodes;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka.Replicas;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
 using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Security;
@@ -33,7 +31,7 @@ internal sealed class SecurityMonitor
     public KubeObject Live => _platform.Environment.Kubernetes.Store.Find(ResourceKinds.ObjectOf(Cluster))!.Object;
 
     public SecurityPhase? Phase =>
-        SecurityRecord.Of(ResourceJson.Read<GitOpsKafka.Platform.Kinds.Clusters.KafkaCluster>(Live.Json))?.Phase;
+        SecurityRecord.Of(ResourceJson.Read<Core.Kinds.Clusters.KafkaCluster>(Live.Json))?.Phase;
 
     public List<string> UsersWithAcls =>
         [

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Audit;
 
 namespace GitOpsKafka.Tests.Simulation.Statuses;

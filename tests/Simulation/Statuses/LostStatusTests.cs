@@ -1,7 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Regressions;
 using GitOpsKafka.Tests.Support.Generated.Model.Oracles;
 using GitOpsKafka.Tests.Support.Generated.Platform;

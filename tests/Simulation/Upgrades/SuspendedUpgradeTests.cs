@@ -1,7 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Operations;
 
 namespace GitOpsKafka.Tests.Simulation.Upgrades;

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
 using GitOpsKafka.Tests.Support.Histories;
 using GitOpsKafka.Tests.Support.Time;
 

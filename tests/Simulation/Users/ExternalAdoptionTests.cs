@@ -1,5 +1,3 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Groups;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Platform;

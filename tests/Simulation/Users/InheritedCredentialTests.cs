@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Simulation.Approvals.GuardedPlatform;
 
 namespace GitOpsKafka.Tests.Simulation.Users;

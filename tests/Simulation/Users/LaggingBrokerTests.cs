@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Support.Generated.Model;

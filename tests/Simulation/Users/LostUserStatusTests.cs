@@ -1,12 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Kinds.Users.Rotations;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Kinds.Users.Rotations;
+using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Tests.Simulation.Approvals;
 using static GitOpsKafka.Tests.Simulation.Approvals.GuardedPlatform;
 

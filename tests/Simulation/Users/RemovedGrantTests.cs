@@ -1,9 +1,5 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Tenancy;
-using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Core.Tenancy;
 using GitOpsKafka.Tests.Simulation.Approvals;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Platform;

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace GitOpsKafka.Tests.Support.Admission;
 
 /// <summary>Mutates valid reviews at random for fuzz tests. The same seed produces the same sequence.</summary>

@@ -1,8 +1,4 @@
 using System.Buffers;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Webhook.Admission;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;

@@ -1,9 +1,7 @@
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
-using System.Text.Json;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Network;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Support.Backups;

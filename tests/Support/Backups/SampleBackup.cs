@@ -1,4 +1,8 @@
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Blocks;
+using GitOpsKafka.Backup.Format.Catalogs;
+using GitOpsKafka.Backup.Format.Checkpoints;
+using GitOpsKafka.Backup.Format.Packs;
 using GitOpsKafka.Backup.Retention;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Backup.Verification;

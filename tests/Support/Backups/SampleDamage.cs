@@ -1,6 +1,9 @@
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Blocks;
+using GitOpsKafka.Backup.Format.Checkpoints;
+using GitOpsKafka.Backup.Format.Packs;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 
 namespace GitOpsKafka.Tests.Support.Backups;
 

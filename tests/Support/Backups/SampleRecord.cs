@@ -1,6 +1,6 @@
 using System.Buffers;
-using System.Text;
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Blocks;
 
 namespace GitOpsKafka.Tests.Support.Backups;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Support.Backups;

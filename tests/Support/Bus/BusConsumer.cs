@@ -1,5 +1,4 @@
 using System.Runtime.ExceptionServices;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Support.Bus;
 

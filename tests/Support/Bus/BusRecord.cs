@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Support.Bus;
 
 /// <summary>An event in the log of a simulated bus. Immutable.</summary>

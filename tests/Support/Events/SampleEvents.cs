@@ -1,9 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Support.Events;
 
 /// <summary>Provides one event of every type, about the resources of a small streaming team.</summary>

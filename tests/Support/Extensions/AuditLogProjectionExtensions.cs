@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
-
 namespace GitOpsKafka.Tests.Support;
 
 /// <summary>Queries a projection of the audit log.</summary>

@@ -1,4 +1,5 @@
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Checkpoints;
 
 namespace GitOpsKafka.Tests.Support;
 

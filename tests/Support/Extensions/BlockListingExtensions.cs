@@ -1,4 +1,6 @@
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Blocks;
+using GitOpsKafka.Backup.Format.Checkpoints;
 
 namespace GitOpsKafka.Tests.Support;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
 namespace GitOpsKafka.Tests.Support;
 

@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Outlines;
+using GitOpsKafka.Core.Planning.Outlines;
 
 namespace GitOpsKafka.Tests.Support;
 

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka.Replicas;
 
 namespace GitOpsKafka.Tests.Support;
 

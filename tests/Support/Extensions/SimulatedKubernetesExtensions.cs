@@ -1,10 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Kubernetes.Kinds;
+using GitOpsKafka.Cli.Simulation;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
 
 namespace GitOpsKafka.Tests.Support;
 

@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Simulation.Nodes;
+using GitOpsKafka.Cli.Simulation.Nodes;
 
 namespace GitOpsKafka.Tests.Support;
 

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 
 namespace GitOpsKafka.Tests.Support;

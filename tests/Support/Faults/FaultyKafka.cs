@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Support.Faults;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Ports;
-
 namespace GitOpsKafka.Tests.Support.Faults;
 
 /// <summary>Injects faults into the calls of one process to one Kafka cluster. Thread-safe.</summary>

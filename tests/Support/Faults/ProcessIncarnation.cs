@@ -1,4 +1,4 @@
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
 
 namespace GitOpsKafka.Tests.Support.Faults;
 

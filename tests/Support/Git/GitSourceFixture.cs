@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
-using System.Text;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Git.History;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 

@@ -1,10 +1,11 @@
-using System.Text;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Git.History;
 using LibGit2Sharp;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
+using Commit = LibGit2Sharp.Commit;
 
 namespace GitOpsKafka.Tests.Support.Git;
 

@@ -1,8 +1,3 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Support.Histories;
 
 /// <summary>Makes Kafka clusters report that they are healthy, regardless of their real state.</summary>

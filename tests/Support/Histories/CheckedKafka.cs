@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Tests.Support.Histories;
 

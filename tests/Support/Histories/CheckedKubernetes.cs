@@ -1,7 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-
 namespace GitOpsKafka.Tests.Support.Histories;
 
 /// <summary>Checks the Kubernetes requests of a process against the invariants.</summary>

@@ -1,10 +1,4 @@
-using System.Collections.Immutable;
-using System.Text;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Git.History;
 
 namespace GitOpsKafka.Tests.Support.Histories;
 

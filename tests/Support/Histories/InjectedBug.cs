@@ -1,9 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Support.Histories;
 
 /// <summary>A bug that is injected on purpose to prove that the histories detect it.</summary>

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Support.Histories;
 
 /// <summary>Injects failures of Kafka nodes and of the machines that they run on.</summary>

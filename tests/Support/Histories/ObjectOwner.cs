@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
 
 namespace GitOpsKafka.Tests.Support.Histories;
 

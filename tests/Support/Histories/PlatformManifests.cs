@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text;
-
 namespace GitOpsKafka.Tests.Support.Histories;
 
 /// <summary>The manifests of a platform in a repository. Immutable.</summary>

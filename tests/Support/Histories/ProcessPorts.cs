@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Ports;
-
 namespace GitOpsKafka.Tests.Support.Histories;
 
 /// <summary>The clients through which one incarnation of a process reaches the simulated servers. Immutable.</summary>

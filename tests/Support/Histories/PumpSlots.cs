@@ -1,7 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Support.Histories;
 
 /// <summary>

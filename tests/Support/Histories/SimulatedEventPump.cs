@@ -1,9 +1,6 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Time;
+using GitOpsKafka.Clients.Bus.Publishing;
 using GitOpsKafka.Tests.Support.Bus;
 
 namespace GitOpsKafka.Tests.Support.Histories;

@@ -1,10 +1,9 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Backups;
-using GitOpsKafka.Simulation.Connect;
-using GitOpsKafka.Simulation.Kafka;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Nodes;
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Cli.Simulation.Backups;
+using GitOpsKafka.Cli.Simulation.Connect;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Nodes;
+using GitOpsKafka.Cli.Simulation.Time;
 using GitOpsKafka.Tests.Support.Bus;
 using GitOpsKafka.Tests.Support.Faults;
 using GitOpsKafka.Tests.Support.Time;

@@ -1,4 +1,4 @@
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Cli.Simulation.Time;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Tests.Support.Histories;

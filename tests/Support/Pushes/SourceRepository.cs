@@ -1,5 +1,5 @@
-using System.Text;
 using LibGit2Sharp;
+using Commit = LibGit2Sharp.Commit;
 
 namespace GitOpsKafka.Tests.Support.Pushes;
 

@@ -1,7 +1,5 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics;
 using static GitOpsKafka.Tests.Support.Rules.RuleCase;
 using static GitOpsKafka.Tests.Support.Rules.Samples;
 

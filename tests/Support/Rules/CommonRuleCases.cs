@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.Karapace.RestProxies;
+using GitOpsKafka.Core.Kinds.Schemas;
+using GitOpsKafka.Core.Kinds.Users;
 using static GitOpsKafka.Tests.Support.Rules.ConnectorSamples;
 using static GitOpsKafka.Tests.Support.Rules.ConnectSamples;
 using static GitOpsKafka.Tests.Support.Rules.RegistrySamples;

@@ -1,6 +1,5 @@
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 using static GitOpsKafka.Tests.Support.Rules.ConnectSamples;
 using static GitOpsKafka.Tests.Support.Rules.RuleCase;
 using static GitOpsKafka.Tests.Support.Rules.Samples;

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Connect;
 using static GitOpsKafka.Tests.Support.Rules.Samples;
 
 namespace GitOpsKafka.Tests.Support.Rules;

@@ -1,5 +1,5 @@
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Core.Kinds.Topics;
 using static GitOpsKafka.Tests.Support.Rules.ConnectorSamples;
 using static GitOpsKafka.Tests.Support.Rules.ConnectSamples;
 using static GitOpsKafka.Tests.Support.Rules.RuleCase;

@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Connectors;
 using static GitOpsKafka.Tests.Support.Rules.Samples;
 
 namespace GitOpsKafka.Tests.Support.Rules;

@@ -1,10 +1,9 @@
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Connections;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Users;
 using static GitOpsKafka.Tests.Support.Rules.RuleCase;
 using static GitOpsKafka.Tests.Support.Rules.Samples;
 

@@ -1,6 +1,5 @@
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.Groups;
 using static GitOpsKafka.Tests.Support.Rules.RuleCase;
 using static GitOpsKafka.Tests.Support.Rules.Samples;
 using static GitOpsKafka.Tests.Support.Rules.TenantSamples;

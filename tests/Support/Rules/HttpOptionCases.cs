@@ -1,5 +1,5 @@
-using GitOpsKafka.Platform.Kinds.Karapace;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Karapace;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
 using static GitOpsKafka.Tests.Support.Rules.RegistrySamples;
 using static GitOpsKafka.Tests.Support.Rules.RuleCase;
 using static GitOpsKafka.Tests.Support.Rules.Samples;

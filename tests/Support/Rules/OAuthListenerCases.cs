@@ -1,7 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
+using GitOpsKafka.Core.Kinds.Users;
 using static GitOpsKafka.Tests.Support.Rules.RuleCase;
 using static GitOpsKafka.Tests.Support.Rules.Samples;
 

@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Karapace;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Karapace;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Karapace.RestProxies;
+using GitOpsKafka.Core.Kinds.Schemas;
 
 namespace GitOpsKafka.Tests.Support.Rules;
 

@@ -1,6 +1,5 @@
-using GitOpsKafka.Platform.Kinds.Karapace;
-using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Karapace;
+using GitOpsKafka.Core.Kinds.Karapace.RestProxies;
 using static GitOpsKafka.Tests.Support.Rules.RegistrySamples;
 using static GitOpsKafka.Tests.Support.Rules.RuleCase;
 using static GitOpsKafka.Tests.Support.Rules.Samples;

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Rules;
-
 namespace GitOpsKafka.Tests.Support.Rules;
 
 /// <summary>

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Connect;
 using static GitOpsKafka.Tests.Support.Rules.RuleCase;
 using static GitOpsKafka.Tests.Support.Rules.Samples;
 using static GitOpsKafka.Tests.Support.Rules.TenantSamples;

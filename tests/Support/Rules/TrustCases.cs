@@ -1,5 +1,5 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Users;
 using static GitOpsKafka.Tests.Support.Rules.RuleCase;
 using static GitOpsKafka.Tests.Support.Rules.Samples;
 using static GitOpsKafka.Tests.Support.Rules.UserCases;

@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
-
 namespace GitOpsKafka.Tests.Support.Workers;
 
 /// <summary>An event publisher that discards all events.</summary>

@@ -1,9 +1,8 @@
 using System.Runtime.ExceptionServices;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Hosting;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Worker.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;

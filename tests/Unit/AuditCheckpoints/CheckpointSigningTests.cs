@@ -1,8 +1,6 @@
 using System.Security.Cryptography;
-using GitOpsKafka.Adapters.AuditCheckpoints;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.AuditCheckpoints;
+using GitOpsKafka.Core.Certificates;
 
 namespace GitOpsKafka.Tests.Unit.AuditCheckpoints;
 

@@ -1,15 +1,9 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.AuditCheckpoints;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.AuditCheckpoints;
 using GitOpsKafka.Tests.Support.Events;
 using GitOpsKafka.Tests.Unit.Cli;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Unit.Core.Events;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Unit.AuditCheckpoints;

@@ -1,12 +1,9 @@
 using System.Net;
 using System.Security.Cryptography;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.AuditCheckpoints;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.AuditCheckpoints;
 using GitOpsKafka.Tests.Unit.Cli;
 using k8s.Exceptions;
 

@@ -1,10 +1,7 @@
-using System.Text.Json;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Balancing.Moves;
 using GitOpsKafka.Tests.Support.Events;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Unit.Core.Events;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

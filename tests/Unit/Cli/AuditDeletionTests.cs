@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Tests.Support.Events;
 
 namespace GitOpsKafka.Tests.Unit.Cli;

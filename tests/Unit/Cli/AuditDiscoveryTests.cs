@@ -1,14 +1,10 @@
 using System.Net;
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.PortForwarding;
 using GitOpsKafka.Queries.Audit;
-using GitOpsKafka.Tests.Unit.Adapters.PortForwarding;
+using GitOpsKafka.Tests.Unit.Clients.PortForwarding;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

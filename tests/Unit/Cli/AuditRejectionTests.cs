@@ -1,5 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Tests.Support.Events;
 
 namespace GitOpsKafka.Tests.Unit.Cli;

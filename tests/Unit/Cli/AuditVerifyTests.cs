@@ -1,6 +1,4 @@
 using System.IO.Pipes;
-using System.Text;
-using System.Text.Json;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

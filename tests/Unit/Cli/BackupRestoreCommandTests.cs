@@ -1,9 +1,8 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Backups;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Hosting;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Unit.Cli;

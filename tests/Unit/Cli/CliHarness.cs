@@ -2,9 +2,7 @@ using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.BackupProtocol;
 using LibGit2Sharp;
 using Microsoft.Extensions.Time.Testing;
 

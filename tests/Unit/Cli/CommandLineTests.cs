@@ -1,9 +1,8 @@
 using System.CommandLine;
-using System.Text.Json;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Core.CrdSchemas;
 using GitOpsKafka.Queries;
 using k8s.Exceptions;
 

@@ -1,9 +1,9 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Standalone.Demo.Api;
-using GitOpsKafka.Standalone.Demo.Remote;
-using GitOpsKafka.Standalone.Demo.Serving;
+using GitOpsKafka.Cli.Demo.Api;
+using GitOpsKafka.Cli.Demo.Remote;
+using GitOpsKafka.Cli.Demo.Serving;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Schemas;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Unit.Cli;

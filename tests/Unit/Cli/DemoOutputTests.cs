@@ -1,8 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Cli.Demo;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Demo.Commands;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Tests.Support.Events;
 

@@ -1,11 +1,9 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Standalone.Demo.Prerequisites;
-using GitOpsKafka.Standalone.Demo.Trial;
+using GitOpsKafka.Cli.Demo.Prerequisites;
+using GitOpsKafka.Cli.Demo.Trial;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Hosting;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Kinds.Users;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

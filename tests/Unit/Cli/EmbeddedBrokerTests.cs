@@ -1,10 +1,11 @@
 using System.Net;
 using System.Net.Sockets;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Cli.Demo;
+using GitOpsKafka.Cli.Run.Broker;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Reading;
 using GitOpsKafka.Queries.Audit;
-using GitOpsKafka.Standalone.Broker;
-using GitOpsKafka.Standalone.Demo;
 using GitOpsKafka.TestCluster;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -106,7 +106,7 @@ public sealed class FlagSpellingTests : IDisposable
         var option = new ServerAddressOption(command);
         command.Parsed = command.Parse(["--kafka-bootstrap", entry]);
 
-        var addresses = option.Read(GitOpsKafka.Platform.Resources.ResourceKey.Parse("KafkaCluster/streaming/subject"));
+        var addresses = option.Read(ResourceKey.Parse("KafkaCluster/streaming/subject"));
 
         Assert.Equal(KeyValuePair.Create(key, "localhost:1"), Assert.Single(addresses));
     }

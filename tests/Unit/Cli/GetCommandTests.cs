@@ -1,9 +1,6 @@
 using System.Net;
-using System.Text.Json;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Topics;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 
@@ -190,7 +187,7 @@ public sealed class GetCommandTests : IDisposable
         Assert.Equal(130, (await _harness.RunAsync(stop.Token, "get", "--watch")).Code);
     }
 
-    private void AddObjects(params GitOpsKafka.Platform.Objects.KubeObject[] objects)
+    private void AddObjects(params KubeObject[] objects)
     {
         foreach (var live in objects)
             _harness.Kubernetes.Add(live);

@@ -1,9 +1,10 @@
-using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Cli;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Bus.Reading;
 using GitOpsKafka.Queries.Audit;
-using GitOpsKafka.Tests.Unit.Adapters.Bus;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Unit.Clients.Bus;
+using GitOpsKafka.Tests.Unit.Core.Events;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Unit.Cli;

@@ -1,6 +1,5 @@
 using GitOpsKafka.Cli.Commands;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

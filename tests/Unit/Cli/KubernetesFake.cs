@@ -1,11 +1,7 @@
 using System.Runtime.CompilerServices;
-using System.Text.Json.Nodes;
 using System.Threading.Channels;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

@@ -1,8 +1,8 @@
-using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Standalone.Broker;
+using GitOpsKafka.Cli.Run.Broker;
+using GitOpsKafka.Clients.Bus;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

@@ -1,15 +1,7 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Topics;
 using GitOpsKafka.Tests.Unit.Policies;
 using GitOpsKafka.Tests.Unit.Reconciler.Sources;
 

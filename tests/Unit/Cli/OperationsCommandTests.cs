@@ -1,10 +1,8 @@
-using System.Text.Json;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Operations;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

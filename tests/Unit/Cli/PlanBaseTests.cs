@@ -1,8 +1,6 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Support;
 using LibGit2Sharp;
 
 namespace GitOpsKafka.Tests.Unit.Cli;

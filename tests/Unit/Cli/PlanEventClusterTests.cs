@@ -1,9 +1,5 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.EventClusters;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

@@ -1,9 +1,5 @@
-using System.Text;
-using System.Text.Json;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

@@ -1,8 +1,5 @@
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Outlines;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Core.Planning.Outlines;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

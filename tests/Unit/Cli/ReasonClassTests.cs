@@ -1,5 +1,4 @@
 using GitOpsKafka.Cli.Docs;
-using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using GitOpsKafka.Cli.Docs;
 using GitOpsKafka.Tests.Unit.Docs;
 

@@ -1,7 +1,4 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Cli.Report;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Resources;
 using GitOpsKafka.Queries.Topics;

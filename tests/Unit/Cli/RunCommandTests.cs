@@ -1,9 +1,9 @@
-using GitOpsKafka.Adapters.AuditCheckpoints;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Cli.Run;
+using GitOpsKafka.Cli.Run.Commands;
 using GitOpsKafka.Cli.Usage;
+using GitOpsKafka.Clients.AuditCheckpoints;
 using GitOpsKafka.Reconciler.Feedback;
-using GitOpsKafka.Tests.Unit.Adapters.Bus;
+using GitOpsKafka.Tests.Unit.Clients.Bus;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;

@@ -1,12 +1,12 @@
 using System.Collections;
 using System.Reflection;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Hosting;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Cli.Run;
+using GitOpsKafka.Cli.Run.Commands;
 using GitOpsKafka.Cli.Usage;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Reading;
+using GitOpsKafka.Clients.Hosting;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Tests.Unit.Docs;

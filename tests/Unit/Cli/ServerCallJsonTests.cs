@@ -1,6 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Standalone.Demo.Remote;
+using GitOpsKafka.Cli.Demo.Remote;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

@@ -1,11 +1,5 @@
 using System.Net;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
 using GitOpsKafka.Queries.Diagnosis;
 
 namespace GitOpsKafka.Tests.Unit.Cli;

@@ -1,17 +1,13 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Text.Json.Nodes;
 using System.Threading.Channels;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
 using GitOpsKafka.Cli.Ui;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Core.Kinds.Topics;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

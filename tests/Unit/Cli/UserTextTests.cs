@@ -1,10 +1,7 @@
-using System.Text;
-using System.Text.Json;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Report;
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Reconciler.Feedback;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

@@ -1,11 +1,8 @@
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Desired;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using static GitOpsKafka.Tests.Unit.Cli.ValidateCommandTests;
 
 namespace GitOpsKafka.Tests.Unit.Cli;

@@ -1,17 +1,10 @@
-using System.Collections.Immutable;
-using System.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using CsCheck;
 using GitOpsKafka.Cli.Desired;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.CrdSchemas;
 using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Tests.Support.Rules;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
+using GitOpsKafka.Tests.Unit.Core.Planning;
+using GitOpsKafka.Tests.Unit.Core.Rules;
 using GitOpsKafka.Webhook.Admission;
 using Microsoft.Extensions.Time.Testing;
 

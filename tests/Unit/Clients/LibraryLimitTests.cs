@@ -4,7 +4,7 @@ using k8s.KubeConfigModels;
 using LibGit2Sharp;
 using YamlDotNet.Core;
 
-namespace GitOpsKafka.Tests.Unit.Adapters;
+namespace GitOpsKafka.Tests.Unit.Clients;
 
 /// <summary>Checks the reasons of decisions 0071 and 0082. After a failure, the library may now serve.</summary>
 public sealed class LibraryLimitTests

@@ -1,6 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.AuditCheckpoints;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Clients.AuditCheckpoints;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.AuditCheckpoints;

@@ -1,6 +1,4 @@
-using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Tests.Unit.Compatibility;

@@ -1,9 +1,8 @@
-using System.Text;
-using System.Text.Json;
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Checkpoints;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Backup.Verification;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Backups;
 

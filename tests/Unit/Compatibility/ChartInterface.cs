@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Unit.Compatibility;

@@ -1,10 +1,8 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Migrations.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Quotas;
+using GitOpsKafka.Core.Kinds.Clusters.Scaling;
+using GitOpsKafka.Tests.Unit.Core.Planning;
+using GitOpsKafka.Worker.Migrations.Clusters;
 
 namespace GitOpsKafka.Tests.Unit.Compatibility;
 

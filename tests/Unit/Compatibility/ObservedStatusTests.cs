@@ -1,10 +1,5 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds.Connectors;
 
 namespace GitOpsKafka.Tests.Unit.Compatibility;
 

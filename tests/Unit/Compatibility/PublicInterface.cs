@@ -1,10 +1,6 @@
 using System.CommandLine;
-using System.Text.Json;
 using GitOpsKafka.Cli;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.CrdSchemas;
 using GitOpsKafka.Tests.Unit.Docs;
 
 namespace GitOpsKafka.Tests.Unit.Compatibility;

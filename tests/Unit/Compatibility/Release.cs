@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Unit.Compatibility;

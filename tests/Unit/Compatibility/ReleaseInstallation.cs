@@ -1,6 +1,6 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Platform.EventClusters;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Leases;
+using GitOpsKafka.Core.EventClusters;
 using GitOpsKafka.Reconciler.EventClusters;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Tests.Unit.EventClusters;

@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Kinds.Clusters;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Unit.Compatibility;

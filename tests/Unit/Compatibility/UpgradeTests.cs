@@ -1,19 +1,10 @@
-using System.Collections.Concurrent;
-using System.Collections.Immutable;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Controllers.Migrations;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Core.Rendering;
+using GitOpsKafka.Tests.Unit.Core.Planning;
+using GitOpsKafka.Worker.Migrations;
 
 namespace GitOpsKafka.Tests.Unit.Compatibility;
 

@@ -1,10 +1,7 @@
 using System.ComponentModel;
 using System.Reflection;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Unit.Docs.MarkdownPage;
 
 namespace GitOpsKafka.Tests.Unit.Docs;

@@ -1,10 +1,7 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.CrdSchemas;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Platform.Manifests;
-using GitOpsKafka.Tests.Unit.Platform.Schemas;
+using GitOpsKafka.Tests.Unit.Core.Manifests;
+using GitOpsKafka.Tests.Unit.Core.Schemas;
 
 namespace GitOpsKafka.Tests.Unit.Docs;
 

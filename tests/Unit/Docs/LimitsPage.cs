@@ -1,7 +1,4 @@
-using System.Globalization;
 using GitOpsKafka.Cli.Desired;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Index;
 using GitOpsKafka.Reconciler.Git;

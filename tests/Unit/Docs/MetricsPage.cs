@@ -1,5 +1,5 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Controllers.Clusters.Lag;
+using GitOpsKafka.Worker.Clusters.Lag;
 using static GitOpsKafka.Tests.Unit.Docs.MarkdownPage;
 
 namespace GitOpsKafka.Tests.Unit.Docs;

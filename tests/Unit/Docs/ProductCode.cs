@@ -1,12 +1,10 @@
 using System.Reflection;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Cli.Run;
+using GitOpsKafka.Clients.Hosting;
 using GitOpsKafka.Reconciler;
-using GitOpsKafka.Standalone;
 using GitOpsKafka.Webhook;
+using GitOpsKafka.Worker;
 
 namespace GitOpsKafka.Tests.Unit.Docs;
 

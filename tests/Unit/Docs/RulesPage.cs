@@ -1,5 +1,4 @@
 using GitOpsKafka.Cli.Commands;
-using GitOpsKafka.Platform.Rules;
 using static GitOpsKafka.Tests.Unit.Docs.MarkdownPage;
 
 namespace GitOpsKafka.Tests.Unit.Docs;

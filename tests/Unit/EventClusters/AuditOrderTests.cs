@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.EventClusters;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Tests.Support.Events;
 

@@ -1,17 +1,14 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Text;
-using System.Text.Json.Nodes;
 using System.Threading.Channels;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Core.EventClusters;
 using GitOpsKafka.Tests.Support.Events;
-using GitOpsKafka.Tests.Unit.Adapters.Bus;
+using GitOpsKafka.Tests.Unit.Clients.Bus;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Unit.EventClusters;

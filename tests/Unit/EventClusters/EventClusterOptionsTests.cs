@@ -1,6 +1,7 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.EventClusters;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Core.EventClusters;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;

@@ -1,12 +1,6 @@
-using System.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Bus;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using static GitOpsKafka.Tests.Unit.EventClusters.SampleEventCluster;
 
 namespace GitOpsKafka.Tests.Unit.EventClusters;

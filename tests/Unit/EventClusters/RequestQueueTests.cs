@@ -1,8 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.EventClusters;
 using GitOpsKafka.Tests.Support.Events;
 using static GitOpsKafka.Tests.Unit.EventClusters.SampleEventCluster;
 

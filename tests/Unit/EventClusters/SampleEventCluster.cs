@@ -1,8 +1,5 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Core.EventClusters;
 
 namespace GitOpsKafka.Tests.Unit.EventClusters;
 

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Resources;
 using k8s;
 using k8s.Models;
 using Lua;

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Rendering;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Docs;
 

@@ -1,8 +1,5 @@
 using System.Buffers;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Core.CrdSchemas;
 using GitOpsKafka.TestCluster;
 using Json.Schema;
 

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Leases;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Hooks;
 using GitOpsKafka.TestCluster;

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Install;
+using GitOpsKafka.Cli.Install;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Docs;
 
@@ -25,7 +25,7 @@ public sealed partial class ProductVersionTests
     {
         var copies = Directory
             .GetFiles(Path.Combine(Checkout.Root, "manifests"), "*.yaml", SearchOption.AllDirectories)
-            .Append("install/installation.yaml")
+            .Append("cli/Install/installation.yaml")
             .Concat(ManualPages.All())
             .SelectMany(file =>
                 VersionCopy()

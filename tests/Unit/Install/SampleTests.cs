@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Unit.Install;

@@ -1,5 +1,5 @@
 using Avro;
-using GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
+using GitOpsKafka.Core.Kinds.Schemas.Rules.Avro;
 using Newtonsoft.Json;
 using static GitOpsKafka.Tests.Support.Rules.RegistrySamples;
 

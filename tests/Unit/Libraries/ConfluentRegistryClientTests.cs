@@ -1,5 +1,6 @@
 using Confluent.SchemaRegistry;
-using GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+using GitOpsKafka.Tests.Unit.Clients.Kubernetes;
+using SchemaType = Confluent.SchemaRegistry.SchemaType;
 
 namespace GitOpsKafka.Tests.Unit.Libraries;
 

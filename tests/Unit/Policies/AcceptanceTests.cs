@@ -1,8 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Policies;
 
 namespace GitOpsKafka.Tests.Unit.Policies;
 

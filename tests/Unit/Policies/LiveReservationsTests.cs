@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Topics.Policies;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Topics.Policies;
 using static GitOpsKafka.Tests.Unit.Policies.PolicyManifests;
 
 namespace GitOpsKafka.Tests.Unit.Policies;

@@ -1,13 +1,10 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Policies;
 using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Controllers;
-using GitOpsKafka.Tests.Unit.Controllers.Runner;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
+using GitOpsKafka.Tests.Unit.Worker;
+using GitOpsKafka.Tests.Unit.Worker.Runner;
 using static GitOpsKafka.Tests.Unit.Policies.PolicyManifests;
 
 namespace GitOpsKafka.Tests.Unit.Policies;

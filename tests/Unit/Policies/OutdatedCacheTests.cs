@@ -1,10 +1,6 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Controllers.Runner;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Tests.Unit.Core.Planning;
+using GitOpsKafka.Tests.Unit.Worker.Runner;
 
 namespace GitOpsKafka.Tests.Unit.Policies;
 

@@ -1,7 +1,3 @@
-using System.Text;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Tests.Unit.Policies;
 
 /// <summary>Manifests of a cluster with one policy and of its topics. Parameters are entries of YAML maps.</summary>

@@ -1,9 +1,5 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Admission;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Webhook.Admission;
 
 namespace GitOpsKafka.Tests.Unit.Policies;

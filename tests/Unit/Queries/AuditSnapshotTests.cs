@@ -1,7 +1,6 @@
 using CsCheck;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Queries.Audit;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Unit.Core.Events;
 
 namespace GitOpsKafka.Tests.Unit.Queries;
 

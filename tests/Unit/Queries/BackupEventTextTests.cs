@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Backups;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Tests.Unit.Queries;

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Groups;
 using GitOpsKafka.Queries.KafkaState;

@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Tests.Unit.Queries;

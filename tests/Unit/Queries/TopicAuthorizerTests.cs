@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Topics;
 
 namespace GitOpsKafka.Tests.Unit.Queries;

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Tracing;
+using GitOpsKafka.Clients.Tracing;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Tests.Support.Tracing;
 using GitOpsKafka.Tests.Unit.Reconciler.Sources;

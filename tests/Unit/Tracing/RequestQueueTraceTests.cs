@@ -1,8 +1,7 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Tracing;
 using GitOpsKafka.Reconciler.EventClusters;
-using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Cli;
 using GitOpsKafka.Tests.Unit.EventClusters;

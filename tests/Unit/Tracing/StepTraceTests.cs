@@ -1,6 +1,4 @@
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Tracing;
 
 namespace GitOpsKafka.Tests.Unit.Tracing;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Tracing;
+using GitOpsKafka.Clients.Tracing;
 using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Tests.Support.Tracing;
 using Microsoft.Extensions.Configuration;

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.History;

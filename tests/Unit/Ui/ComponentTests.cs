@@ -1,5 +1,4 @@
 using System.Net;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Ui;
 

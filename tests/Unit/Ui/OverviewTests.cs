@@ -1,12 +1,6 @@
 using System.Net;
-using System.Text.Json.Nodes;
 using AngleSharp.Dom;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Undeclared;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Undeclared;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.History;

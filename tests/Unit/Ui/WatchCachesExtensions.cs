@@ -1,5 +1,4 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 
 namespace GitOpsKafka.Tests.Unit.Ui;
 

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Topics;
 using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Webhook.Serving;
 using Microsoft.Extensions.Logging.Abstractions;

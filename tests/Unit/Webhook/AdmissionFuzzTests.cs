@@ -1,6 +1,4 @@
 using System.Buffers;
-using System.Text.Json;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Tests.Support.Rules;
 using GitOpsKafka.Webhook.Admission;

@@ -1,6 +1,4 @@
-using System.Text;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Cli.Install;
 using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Tests.Support.Rules;
 using GitOpsKafka.Webhook.Admission;

@@ -1,14 +1,7 @@
 using System.Buffers;
-using System.Collections.Immutable;
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.CrdSchemas;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Webhook.Admission;
 using GitOpsKafka.Webhook.Serving;

@@ -1,7 +1,3 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
-
 namespace GitOpsKafka.Tests.Unit.Webhook;
 
 /// <summary>

@@ -1,6 +1,4 @@
 using System.Buffers;
-using System.Text;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Webhook.Admission;
 

@@ -2,8 +2,6 @@ using System.Diagnostics.Metrics;
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
-using System.Text;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Webhook.Certificates;

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Webhook.Admission;

@@ -1,4 +1,3 @@
-using System.Text;
 using GitOpsKafka.Webhook.Admission;
 
 namespace GitOpsKafka.Tests.Unit.Webhook;

@@ -1,12 +1,6 @@
 using System.Buffers;
-using System.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.CrdSchemas;
+using GitOpsKafka.Core.Kinds;
 using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Tests.Unit.Docs;
 using GitOpsKafka.Tests.Unit.Policies;

@@ -1,12 +1,11 @@
-using System.Collections.Immutable;
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Controllers.Clusters.Health;
-using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+using GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Ui.Resources;
+using GitOpsKafka.Worker.Clusters.Health;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Tests.Unit.Controllers;
+namespace GitOpsKafka.Tests.Unit.Worker;
 
 /// <summary>Uses the console's fixture for its watch caches.</summary>
 public sealed class AutomaticActionMetricTests : ResourceConsole

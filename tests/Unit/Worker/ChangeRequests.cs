@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Controllers;
+namespace GitOpsKafka.Tests.Unit.Worker;
 
 /// <summary>Creates the change requests that a commit sends to a worker.</summary>
 internal static class ChangeRequests

@@ -1,7 +1,7 @@
 using System.Formats.Tar;
 using System.IO.Compression;
 using System.Security.Cryptography;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Rendering;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Worker.Downloads;
 

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Tests.Unit.Controllers;
+namespace GitOpsKafka.Tests.Unit.Worker;
 
 /// <summary>Wraps Kafka clusters so that the calls that a test selects fail.</summary>
 /// <param name="failureOf">Returns the failure of a call, or null to pass the call on.</param>

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Tests.Unit.Controllers;
+namespace GitOpsKafka.Tests.Unit.Worker;
 
 /// <summary>Wraps Kafka clusters and passes each write to a test callback, which may throw. Thread-safe.</summary>
 /// <param name="before">Called before each write with its description, such as <c>add-voter 1003</c>.</param>

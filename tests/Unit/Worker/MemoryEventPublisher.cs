@@ -1,9 +1,6 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
 
-namespace GitOpsKafka.Tests.Unit.Controllers;
+namespace GitOpsKafka.Tests.Unit.Worker;
 
 /// <summary>An event publisher that keeps each event as the line that <c>audit follow</c> prints.</summary>
 internal sealed class MemoryEventPublisher : IEventPublisher

@@ -1,9 +1,7 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Worker;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Controllers;
+namespace GitOpsKafka.Tests.Unit.Worker;
 
 public sealed class MessageDeduplicatorTests
 {

@@ -1,6 +1,4 @@
-using GitOpsKafka.Controllers.Runner;
-
-namespace GitOpsKafka.Tests.Unit.Controllers;
+namespace GitOpsKafka.Tests.Unit.Worker;
 
 /// <summary>Assertions about the outcome of a change.</summary>
 internal static class OutcomeAssert

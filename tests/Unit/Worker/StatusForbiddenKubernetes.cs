@@ -1,8 +1,6 @@
 using System.Net;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Tests.Unit.Controllers;
+namespace GitOpsKafka.Tests.Unit.Worker;
 
 /// <summary>
 /// A Kubernetes API that rejects every status write, as it would for a client without the RBAC permission. Not

@@ -1,9 +1,4 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Tests.Unit.Controllers;
+namespace GitOpsKafka.Tests.Unit.Worker;
 
 internal static class UncachedObserverExtensions
 {

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Core.Certificates;
 
 namespace GitOpsKafka.Webhook.Certificates.SelfManaged;
 

@@ -1,5 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 
 namespace GitOpsKafka.Webhook.Certificates.SelfManaged;
 

@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Certificates;
 
 namespace GitOpsKafka.Webhook.Certificates.SelfManaged;
 

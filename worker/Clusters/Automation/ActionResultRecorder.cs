@@ -1,12 +1,7 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
 
-namespace GitOpsKafka.Controllers.Clusters.Automation;
+namespace GitOpsKafka.Worker.Clusters.Automation;
 
 /// <summary>
 /// Records in the status how automatic actions end. The reconciler sends the notifications, and it does not read the

@@ -1,6 +1,6 @@
-using GitOpsKafka.Controllers.Clusters.Operations;
+using GitOpsKafka.Worker.Clusters.Operations;
 
-namespace GitOpsKafka.Controllers.Clusters.Automation;
+namespace GitOpsKafka.Worker.Clusters.Automation;
 
 /// <summary>The services that every <see cref="AutomationLoop"/> needs.</summary>
 internal sealed record AutomationContext(

@@ -1,13 +1,9 @@
-using GitOpsKafka.Controllers.Clusters.Operations;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Clusters.Operations;
 
-namespace GitOpsKafka.Controllers.Clusters.Automation;
+namespace GitOpsKafka.Worker.Clusters.Automation;
 
 /// <summary>
 /// Reports the <see cref="Advice"/> of one automatic feature, and requests the action when it is due. The loop changes

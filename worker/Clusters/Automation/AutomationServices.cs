@@ -1,11 +1,9 @@
-using GitOpsKafka.Controllers.Clusters.Growth;
-using GitOpsKafka.Controllers.Clusters.Healing;
-using GitOpsKafka.Controllers.Clusters.Scaling;
-using GitOpsKafka.Controllers.Clusters.Volumes;
-using GitOpsKafka.Controllers.Scheduling;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Worker.Clusters.Growth;
+using GitOpsKafka.Worker.Clusters.Healing;
+using GitOpsKafka.Worker.Clusters.Scaling;
+using GitOpsKafka.Worker.Clusters.Volumes;
 
-namespace GitOpsKafka.Controllers.Clusters.Automation;
+namespace GitOpsKafka.Worker.Clusters.Automation;
 
 /// <summary>Registers the automatic features of a cluster.</summary>
 internal static class AutomationServices

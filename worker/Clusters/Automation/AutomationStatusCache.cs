@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
 
-namespace GitOpsKafka.Controllers.Clusters.Automation;
+namespace GitOpsKafka.Worker.Clusters.Automation;
 
 /// <summary>Holds the newest <see cref="AutomationStatus"/> of each cluster that this worker owns. Thread-safe.</summary>
 internal sealed class AutomationStatusCache

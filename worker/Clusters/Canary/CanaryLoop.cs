@@ -1,11 +1,6 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
 
-namespace GitOpsKafka.Controllers.Clusters.Canary;
+namespace GitOpsKafka.Worker.Clusters.Canary;
 
 /// <summary>Starts the prober of each enabled canary, and replaces it when its settings change.</summary>
 internal sealed class CanaryLoop(CanaryTargets targets, CanaryProber prober, LoopSupervisor supervisor) : ControlLoop

@@ -1,9 +1,8 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Clients.Network;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Sla;
 
-namespace GitOpsKafka.Controllers.Clusters.Canary;
+namespace GitOpsKafka.Worker.Clusters.Canary;
 
 /// <summary>
 /// Writes one record to a partition and reads it back. Like a client, it follows leader changes and retries until its

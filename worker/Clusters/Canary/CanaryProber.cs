@@ -1,14 +1,8 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Sla;
 
-namespace GitOpsKafka.Controllers.Clusters.Canary;
+namespace GitOpsKafka.Worker.Clusters.Canary;
 
 /// <summary>
 /// Starts a probe for each broker of a cluster at a fixed interval. A probe does not wait for the previous one, so an

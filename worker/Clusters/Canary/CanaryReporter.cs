@@ -1,10 +1,7 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Sla;
 
-namespace GitOpsKafka.Controllers.Clusters.Canary;
+namespace GitOpsKafka.Worker.Clusters.Canary;
 
 /// <summary>
 /// Passes the results of one cluster's canary to the sinks, the metrics and the log. Disposal removes the cluster's

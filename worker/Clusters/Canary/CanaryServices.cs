@@ -1,10 +1,7 @@
-using GitOpsKafka.Adapters.Canary;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Clients.Canary;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace GitOpsKafka.Controllers.Clusters.Canary;
+namespace GitOpsKafka.Worker.Clusters.Canary;
 
 /// <summary>Registers the canary.</summary>
 internal static class CanaryServices

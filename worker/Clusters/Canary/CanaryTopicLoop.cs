@@ -1,10 +1,6 @@
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
 
-namespace GitOpsKafka.Controllers.Clusters.Canary;
+namespace GitOpsKafka.Worker.Clusters.Canary;
 
 /// <summary>Maintains the topic of each enabled canary, and removes that of a disabled one.</summary>
 internal sealed class CanaryTopicLoop(IKubernetesApi kubernetes, CanaryTargets targets, CanaryTopicReconciler topics)

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Controllers.Clusters.Canary;
+namespace GitOpsKafka.Worker.Clusters.Canary;
 
 /// <summary>The state between two steps for the canary topic of one cluster. Not thread-safe.</summary>
 internal sealed class CanaryTopicState

@@ -1,7 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Core.Canary;
 
-namespace GitOpsKafka.Controllers.Clusters.Canary;
+namespace GitOpsKafka.Worker.Clusters.Canary;
 
 /// <summary>
 /// Checks that a partition still has the records that Kafka acknowledged before a successful probe. That probe proves

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Controllers.Clusters.Canary;
+namespace GitOpsKafka.Worker.Clusters.Canary;
 
 /// <summary>What the probes of one cluster share. Thread-safe.</summary>
 /// <param name="Timeout">The time in which a record must be acknowledged and consumed, including retries.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Controllers.Clusters.Canary;
+namespace GitOpsKafka.Worker.Clusters.Canary;
 
 /// <summary>
 /// Remembers the newest records that Kafka acknowledged to this worker in one partition, and the leader epoch in which

@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
-namespace GitOpsKafka.Controllers.Clusters.Certificates;
+namespace GitOpsKafka.Worker.Clusters.Certificates;
 
 /// <summary>
 /// Makes brokers reload the certificates that are mounted in their pods. The kubelet takes up to two minutes to update

@@ -1,10 +1,7 @@
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Clusters.Certificates;
+namespace GitOpsKafka.Worker.Clusters.Certificates;
 
 /// <summary>Updates the records of a cluster's CA rotations, and marks those that may start as running. Thread-safe.</summary>
 internal sealed class CaRotationStarter(OperationRecorder records, CertificateWarnings warnings, TimeProvider time)

@@ -1,8 +1,6 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Certificates;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Core.Certificates;
 
-namespace GitOpsKafka.Controllers.Clusters.Certificates;
+namespace GitOpsKafka.Worker.Clusters.Certificates;
 
 /// <summary>Configures the lifetimes of certificates and how often they are checked.</summary>
 public sealed class CertificateOptions

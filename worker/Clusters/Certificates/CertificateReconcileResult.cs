@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
-namespace GitOpsKafka.Controllers.Clusters.Certificates;
+namespace GitOpsKafka.Worker.Clusters.Certificates;
 
 /// <summary>The state of a cluster's certificates after all possible steps were performed. Immutable.</summary>
 /// <param name="Cluster">The live KafkaCluster.</param>

@@ -1,12 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
-namespace GitOpsKafka.Controllers.Clusters.Certificates;
+namespace GitOpsKafka.Worker.Clusters.Certificates;
 
 /// <summary>
 /// Annotates the pods that must restart to load their certificates. The planner then treats them like pods with

@@ -1,12 +1,7 @@
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Clients.PortForwarding;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Controllers.Clusters.Certificates;
+namespace GitOpsKafka.Worker.Clusters.Certificates;
 
 /// <summary>Registers the services that manage cluster certificates.</summary>
 internal static class CertificateServices

@@ -1,13 +1,8 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
-namespace GitOpsKafka.Controllers.Clusters.Certificates;
+namespace GitOpsKafka.Worker.Clusters.Certificates;
 
 /// <summary>
 /// Warns about certificates that need manual action. Each warning is repeated once a day, and only by the worker that

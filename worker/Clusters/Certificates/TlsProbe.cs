@@ -2,10 +2,9 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.PortForwarding;
 
-namespace GitOpsKafka.Controllers.Clusters.Certificates;
+namespace GitOpsKafka.Worker.Clusters.Certificates;
 
 /// <summary>
 /// Starts a TLS handshake, reads the server's certificate and aborts. It sends no data and trusts no certificate.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Controllers.Clusters.Configuration;
+namespace GitOpsKafka.Worker.Clusters.Configuration;
 
 /// <summary>Records the quotas that a change removes, while the previous spec still shows whose they are.</summary>
 internal sealed class QuotaRecordStep(QuotaWriter writer) : IClusterStep

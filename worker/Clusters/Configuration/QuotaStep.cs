@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Controllers.Clusters.Configuration;
+namespace GitOpsKafka.Worker.Clusters.Configuration;
 
 /// <summary>Sets <c>spec.quotas</c>. It delays no later step, which may be what makes Kafka respond.</summary>
 internal sealed class QuotaStep(QuotaWriter writer) : IClusterStep

@@ -1,8 +1,6 @@
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Worker.Deletions;
 
-namespace GitOpsKafka.Controllers.Clusters.Configuration;
+namespace GitOpsKafka.Worker.Clusters.Configuration;
 
 /// <summary>
 /// Keeps an old request from writing a configuration that can lose data into a ConfigMap. Git may have reverted it, and

@@ -1,11 +1,7 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
 
-namespace GitOpsKafka.Controllers.Clusters.Configuration;
+namespace GitOpsKafka.Worker.Clusters.Configuration;
 
 /// <summary>
 /// Removes values that Kafka rejected from a cluster's ConfigMaps. Such a value is there if it was written while Kafka

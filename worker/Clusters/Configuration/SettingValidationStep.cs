@@ -1,14 +1,7 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
 
-namespace GitOpsKafka.Controllers.Clusters.Configuration;
+namespace GitOpsKafka.Worker.Clusters.Configuration;
 
 /// <summary>
 /// Validates changed dynamic settings with the running brokers before any object is written. If Kafka rejects them, the

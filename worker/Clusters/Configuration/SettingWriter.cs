@@ -1,9 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
 
-namespace GitOpsKafka.Controllers.Clusters.Configuration;
+namespace GitOpsKafka.Worker.Clusters.Configuration;
 
 /// <summary>
 /// Updates the dynamic configuration of running brokers: first the cluster-wide values in one request, then the

@@ -1,10 +1,7 @@
-using System.Collections.Concurrent;
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Growth;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Kinds.Clusters.Growth;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
-namespace GitOpsKafka.Controllers.Clusters.Growth;
+namespace GitOpsKafka.Worker.Clusters.Growth;
 
 /// <summary>Holds the recent disk usage of each cluster that this worker owns, by its UID. Thread-safe.</summary>
 internal sealed class DiskHistory(TimeProvider time)

@@ -1,16 +1,10 @@
-using System.Text.Json;
-using GitOpsKafka.Controllers.Clusters.Automation;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Growth;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Growth;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Clusters.Automation;
 
-namespace GitOpsKafka.Controllers.Clusters.Growth;
+namespace GitOpsKafka.Worker.Clusters.Growth;
 
 /// <summary>Requests larger PVCs for the volumes that are filling up or are full.</summary>
 internal sealed class VolumeGrowthLoop(AutomationContext context, DiskHistory disks, StatusWriter status)

@@ -1,21 +1,15 @@
 using System.Net;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Nodes;
-using GitOpsKafka.Controllers.Clusters.Operations;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Growth;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Growth;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Kinds.Clusters.Volumes;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Clusters.Nodes;
+using GitOpsKafka.Worker.Clusters.Operations;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Clusters.Growth;
+namespace GitOpsKafka.Worker.Clusters.Growth;
 
 /// <summary>
 /// Raises the storage requests of PVCs. It waits for an expansion only if a node must restart afterward, because Kafka

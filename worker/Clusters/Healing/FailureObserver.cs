@@ -1,15 +1,9 @@
-using System.Collections.Immutable;
 using System.Net;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Growth;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Healing;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Healing;
+using GitOpsKafka.Worker.Clusters.Growth;
 
-namespace GitOpsKafka.Controllers.Clusters.Healing;
+namespace GitOpsKafka.Worker.Clusters.Healing;
 
 /// <summary>Finds the failed nodes of a cluster, and reads whether their machines and disks exist. Thread-safe.</summary>
 internal sealed class FailureObserver(IKubernetesApi kubernetes, DiskHistory disks)

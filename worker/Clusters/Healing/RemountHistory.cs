@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Healing;
+using GitOpsKafka.Core.Kinds.Clusters.Healing;
 
-namespace GitOpsKafka.Controllers.Clusters.Healing;
+namespace GitOpsKafka.Worker.Clusters.Healing;
 
 /// <summary>
 /// Records which failed volumes of a cluster have been tried in a new pod. A worker that restarts tries once more,

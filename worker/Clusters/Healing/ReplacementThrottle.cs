@@ -1,11 +1,8 @@
-using GitOpsKafka.Adapters.Kafka.Moving;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Scaling;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kafka.Moving;
+using GitOpsKafka.Core.Balancing.Moves;
+using GitOpsKafka.Worker.Clusters.Scaling;
 
-namespace GitOpsKafka.Controllers.Clusters.Healing;
+namespace GitOpsKafka.Worker.Clusters.Healing;
 
 /// <summary>
 /// Throttles a replaced broker as a follower. A throttle of the leaders would also slow down any other broker that falls

@@ -1,16 +1,11 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Controllers.Clusters.Automation;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Healing;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Healing;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Clusters.Automation;
 
-namespace GitOpsKafka.Controllers.Clusters.Healing;
+namespace GitOpsKafka.Worker.Clusters.Healing;
 
 /// <summary>Requests the replacement of lost nodes, and moves replicas off and onto brokers that stay down.</summary>
 internal sealed class SelfHealingLoop(AutomationContext context, FailureObserver observer)

@@ -1,11 +1,7 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
-namespace GitOpsKafka.Controllers.Clusters.Healing;
+namespace GitOpsKafka.Worker.Clusters.Healing;
 
 /// <summary>
 /// Records in the status whether a machine can reach the volumes of each unschedulable pod. Only the worker may read

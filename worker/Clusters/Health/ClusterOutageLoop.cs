@@ -1,15 +1,7 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
 
-namespace GitOpsKafka.Controllers.Clusters.Health;
+namespace GitOpsKafka.Worker.Clusters.Health;
 
 /// <summary>
 /// Reports the <see cref="UnconfirmedStatus"/> of the topics and users of an unreachable cluster. No change reports it,

@@ -1,19 +1,13 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Controllers.Clusters.Growth;
-using GitOpsKafka.Controllers.Clusters.Monitoring;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
+using GitOpsKafka.Core.Kinds.Clusters.Topology;
+using GitOpsKafka.Worker.Clusters.Certificates;
+using GitOpsKafka.Worker.Clusters.Growth;
+using GitOpsKafka.Worker.Clusters.Monitoring;
 
-namespace GitOpsKafka.Controllers.Clusters.Health;
+namespace GitOpsKafka.Worker.Clusters.Health;
 
 /// <summary>
 /// Checks the health of each cluster at a fixed interval. If Kafka does not respond, its health is unknown

@@ -1,13 +1,8 @@
-using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
 
-namespace GitOpsKafka.Controllers.Clusters.Health;
+namespace GitOpsKafka.Worker.Clusters.Health;
 
 /// <summary>
 /// Exports the health of clusters and the number of ready resources as metrics. The labels are the namespace, the

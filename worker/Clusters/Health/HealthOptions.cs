@@ -1,9 +1,7 @@
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
-using Microsoft.Extensions.Options;
+using GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
 
-namespace GitOpsKafka.Controllers.Clusters.Health;
+namespace GitOpsKafka.Worker.Clusters.Health;
 
 /// <summary>Configures the interval and the thresholds of the cluster health checks.</summary>
 public sealed class HealthOptions

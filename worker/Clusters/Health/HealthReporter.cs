@@ -1,14 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
 
-namespace GitOpsKafka.Controllers.Clusters.Health;
+namespace GitOpsKafka.Worker.Clusters.Health;
 
 /// <summary>
 /// Reports changes in the health of a cluster in the log and as Kubernetes events, and passes the current health to the

@@ -1,8 +1,4 @@
-using System.Collections.Concurrent;
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Controllers.Clusters.Health;
+namespace GitOpsKafka.Worker.Clusters.Health;
 
 /// <summary>
 /// Holds the latest health check results for the status, by UID of the KafkaCluster. They are held only in memory, and

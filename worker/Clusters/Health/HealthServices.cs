@@ -1,10 +1,7 @@
-using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Controllers.Scheduling;
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
+using GitOpsKafka.Worker.Clusters.Certificates;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace GitOpsKafka.Controllers.Clusters.Health;
+namespace GitOpsKafka.Worker.Clusters.Health;
 
 /// <summary>Registers the services that check the health of clusters.</summary>
 internal static class HealthServices

@@ -1,6 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
-
-namespace GitOpsKafka.Controllers.Clusters.Lag;
+namespace GitOpsKafka.Worker.Clusters.Lag;
 
 /// <summary>
 /// The gauges of consumer lag. Those that https://github.com/danielqsj/kafka_exporter also has use its names and

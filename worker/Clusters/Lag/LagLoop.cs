@@ -1,17 +1,9 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.Lag;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Clients.Lag;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
 
-namespace GitOpsKafka.Controllers.Clusters.Lag;
+namespace GitOpsKafka.Worker.Clusters.Lag;
 
 /// <summary>
 /// Polls and exports the consumer lag of the clusters that this worker owns, so that no series is exported twice. A

@@ -1,9 +1,6 @@
-using System.Globalization;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Lag;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Lag;
 
-namespace GitOpsKafka.Controllers.Clusters.Lag;
+namespace GitOpsKafka.Worker.Clusters.Lag;
 
 /// <summary>
 /// Converts the lag of one cluster into at most a given number of series. It spends that budget on the totals of all

@@ -1,6 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
-namespace GitOpsKafka.Controllers.Clusters.Listeners;
+namespace GitOpsKafka.Worker.Clusters.Listeners;
 
 /// <summary>Delays restarts and the moves to new brokers until clients can reach every broker.</summary>
 internal sealed class AddressStep : IClusterStep

@@ -1,10 +1,6 @@
 using System.Net;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Controllers.Clusters.Listeners;
+namespace GitOpsKafka.Worker.Clusters.Listeners;
 
 /// <summary>Delays all writes of a change until the API of its new routes is available.</summary>
 internal sealed class RouteApiStep(IKubernetesApi kubernetes) : IClusterStep

@@ -1,17 +1,11 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Nodes;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Migration;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using static GitOpsKafka.Platform.Kinds.Clusters.Migration.MigrationPhase;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Migration;
+using GitOpsKafka.Worker.Clusters.Nodes;
+using static GitOpsKafka.Core.Kinds.Clusters.Migration.MigrationPhase;
 
-namespace GitOpsKafka.Controllers.Clusters.Migration;
+namespace GitOpsKafka.Worker.Clusters.Migration;
 
 /// <summary>
 /// Rolls a migration back to ZooKeeper. It precedes the rolling restart, because the nodes of a failed migration may

@@ -1,18 +1,13 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Operations;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Migration;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using static GitOpsKafka.Platform.Kinds.Clusters.Migration.MigrationPhase;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Migration;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Worker.Clusters.Operations;
+using GitOpsKafka.Worker.Deletions;
+using static GitOpsKafka.Core.Kinds.Clusters.Migration.MigrationPhase;
 
-namespace GitOpsKafka.Controllers.Clusters.Migration;
+namespace GitOpsKafka.Worker.Clusters.Migration;
 
 /// <summary>
 /// Starts the next phase of a migration to KRaft when the earlier steps have applied the current one, and Kafka and

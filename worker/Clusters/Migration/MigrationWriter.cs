@@ -1,10 +1,7 @@
-using GitOpsKafka.Controllers.Clusters.Nodes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters.Migration;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Migration;
+using GitOpsKafka.Worker.Clusters.Nodes;
 
-namespace GitOpsKafka.Controllers.Clusters.Migration;
+namespace GitOpsKafka.Worker.Clusters.Migration;
 
 /// <summary>Records the phases of a migration, and deletes the nodes that it leaves behind. Thread-safe.</summary>
 internal sealed class MigrationWriter(ObjectWriter writer, PodGate pods, OutcomeReporter reporter, TimeProvider time)

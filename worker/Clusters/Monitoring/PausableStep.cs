@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Controllers.Clusters.Monitoring;
+namespace GitOpsKafka.Worker.Clusters.Monitoring;
 
 /// <summary>Describes the next step of a change to the <see cref="PauseGate"/>.</summary>
 /// <param name="Work">What the step belongs to, such as <c>rolling restart</c>.</param>

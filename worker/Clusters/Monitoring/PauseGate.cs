@@ -1,14 +1,11 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Sla;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Sla;
+using GitOpsKafka.Worker.Deletions;
+using GitOpsKafka.Worker.Sla;
 
-namespace GitOpsKafka.Controllers.Clusters.Monitoring;
+namespace GitOpsKafka.Worker.Clusters.Monitoring;
 
 /// <summary>
 /// Pauses a rolling restart or a rebalance before its next step during a suspension, or while an error budget burns too

@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Sla;
 
-namespace GitOpsKafka.Controllers.Clusters.Monitoring;
+namespace GitOpsKafka.Worker.Clusters.Monitoring;
 
 /// <summary>What a run remembers for the <see cref="PauseGate"/>. Not thread-safe; held only in memory.</summary>
 internal sealed class PauseState

@@ -1,15 +1,11 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Sla;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
+using GitOpsKafka.Core.Sla;
+using GitOpsKafka.Worker.Sla;
 
-namespace GitOpsKafka.Controllers.Clusters.Monitoring;
+namespace GitOpsKafka.Worker.Clusters.Monitoring;
 
 /// <summary>
 /// Compares the history of a cluster with its objectives, for the condition, the metrics and the figures in the status.

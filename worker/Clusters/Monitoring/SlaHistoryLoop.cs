@@ -1,12 +1,9 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Controllers.Sla;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Worker.Sla;
 
-namespace GitOpsKafka.Controllers.Clusters.Monitoring;
+namespace GitOpsKafka.Worker.Clusters.Monitoring;
 
 /// <summary>
 /// Saves the probe results of each cluster every 30 seconds, and a last time when the worker stops measuring the

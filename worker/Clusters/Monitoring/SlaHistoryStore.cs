@@ -1,13 +1,8 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Sla;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Sla;
+using GitOpsKafka.Worker.Sla;
 
-namespace GitOpsKafka.Controllers.Clusters.Monitoring;
+namespace GitOpsKafka.Worker.Clusters.Monitoring;
 
 /// <summary>
 /// Loads and saves the history of a cluster in its ConfigMap. A failure is logged and delays nothing: the results stay

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Controllers.Clusters.Monitoring;
+namespace GitOpsKafka.Worker.Clusters.Monitoring;
 
 internal static partial class SlaLog
 {

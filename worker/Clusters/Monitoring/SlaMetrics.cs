@@ -1,8 +1,8 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Controllers.Sla;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Sla;
+using GitOpsKafka.Worker.Sla;
 
-namespace GitOpsKafka.Controllers.Clusters.Monitoring;
+namespace GitOpsKafka.Worker.Clusters.Monitoring;
 
 /// <summary>
 /// Exports the service levels and error budgets of the clusters that this worker owns. They are computed from the

@@ -1,6 +1,6 @@
-using GitOpsKafka.Controllers.LogLevels;
+using GitOpsKafka.Worker.LogLevels;
 
-namespace GitOpsKafka.Controllers.Clusters.Nodes;
+namespace GitOpsKafka.Worker.Clusters.Nodes;
 
 /// <summary>Marks the pods whose log levels are about to change.</summary>
 internal sealed class LogLevelMarkStep(LogLevelRecorder recorder) : IClusterStep

@@ -1,12 +1,9 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.LogLevels;
-using GitOpsKafka.Observers.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Clients.Observers.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Rendering;
+using GitOpsKafka.Worker.LogLevels;
 
-namespace GitOpsKafka.Controllers.Clusters.Nodes;
+namespace GitOpsKafka.Worker.Clusters.Nodes;
 
 /// <summary>Sets the log levels of running nodes. A node that fails delays only the end of the change.</summary>
 internal sealed class LogLevelStep(IKafkaAdminProvider kafka, LogLevelObserver observer, LogLevelRecorder recorder)

@@ -1,15 +1,11 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Quorums;
+using GitOpsKafka.Worker.Clusters.Certificates;
 
-namespace GitOpsKafka.Controllers.Clusters.Nodes;
+namespace GitOpsKafka.Worker.Clusters.Nodes;
 
 /// <summary>
 /// Annotates broker pods with the rack and external addresses, which are known only after scheduling. The containers

@@ -1,10 +1,7 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Controllers.Clusters.Nodes;
+namespace GitOpsKafka.Worker.Clusters.Nodes;
 
 /// <summary>Annotates a pod with the values that <see cref="MissingPodAnnotations"/> lists.</summary>
 internal sealed class NodeFactsWriter(IKubernetesApi kubernetes)

@@ -1,9 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Clusters.Topology;
 
-namespace GitOpsKafka.Controllers.Clusters.Nodes;
+namespace GitOpsKafka.Worker.Clusters.Nodes;
 
 /// <summary>Moves pods between the control of their StatefulSet and that of their KafkaCluster. Thread-safe.</summary>
 internal sealed class PodOwnerWriter(IKubernetesApi kubernetes)

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Controllers.Clusters.Nodes;
+namespace GitOpsKafka.Worker.Clusters.Nodes;
 
 /// <summary>The deletions of pods that no user can delay.</summary>
 internal enum ShutdownExemption

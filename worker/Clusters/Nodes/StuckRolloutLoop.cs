@@ -1,11 +1,6 @@
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
 
-namespace GitOpsKafka.Controllers.Clusters.Nodes;
+namespace GitOpsKafka.Worker.Clusters.Nodes;
 
 /// <summary>
 /// Deletes the pod of a <see cref="StuckRollout"/> in place of the StatefulSet controller. Like that controller, it

@@ -1,12 +1,8 @@
 using System.Net;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Volumes;
 
-namespace GitOpsKafka.Controllers.Clusters.Nodes;
+namespace GitOpsKafka.Worker.Clusters.Nodes;
 
 /// <summary>Gives the PersistentVolumes of a resource the policy of <see cref="RetainedVolumes"/>. Thread-safe.</summary>
 internal sealed class VolumePolicyWriter(IKubernetesApi kubernetes, KubernetesEventRecorder events, TimeProvider time)

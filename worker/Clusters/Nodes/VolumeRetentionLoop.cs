@@ -1,10 +1,7 @@
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Volumes;
 
-namespace GitOpsKafka.Controllers.Clusters.Nodes;
+namespace GitOpsKafka.Worker.Clusters.Nodes;
 
 /// <summary>Gives the PersistentVolumes of each cluster the policy of <see cref="RetainedVolumes"/>.</summary>
 internal sealed class VolumeRetentionLoop(VolumePolicyWriter policies, ClusterLossGuard losses) : ClusterLoop

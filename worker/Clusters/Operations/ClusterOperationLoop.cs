@@ -1,10 +1,6 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
 
-namespace GitOpsKafka.Controllers.Clusters.Operations;
+namespace GitOpsKafka.Worker.Clusters.Operations;
 
 /// <summary>Updates the records of a cluster while no change does, as when it is suspended or blocked.</summary>
 internal sealed class ClusterOperationLoop(ClusterReader reader, ClusterOperations operations, WorkTracker work)

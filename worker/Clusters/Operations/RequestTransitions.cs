@@ -1,7 +1,7 @@
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Clusters.Operations;
+namespace GitOpsKafka.Worker.Clusters.Operations;
 
 /// <summary>The transitions that the steps of a cluster share.</summary>
 internal static class RequestTransitions

@@ -1,10 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Quorums;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
-namespace GitOpsKafka.Controllers.Clusters.Quorums;
+namespace GitOpsKafka.Worker.Clusters.Quorums;
 
 /// <summary>
 /// Records the restarts of <see cref="QuorumBootstrap"/> on the pods, whose template does not change.

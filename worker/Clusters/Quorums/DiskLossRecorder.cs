@@ -1,15 +1,8 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
-namespace GitOpsKafka.Controllers.Clusters.Quorums;
+namespace GitOpsKafka.Worker.Clusters.Quorums;
 
 /// <summary>
 /// Records in the audit log that a node has another disk than before. A replaced PVC has another UID, and a node whose

@@ -1,16 +1,10 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Upgrades;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Migration;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Migration;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Worker.Clusters.Upgrades;
 
-namespace GitOpsKafka.Controllers.Clusters.Quorums;
+namespace GitOpsKafka.Worker.Clusters.Quorums;
 
 /// <summary>
 /// Queries the quorum of every cluster for its metadata version and voters. It does so as soon as a broker is ready,

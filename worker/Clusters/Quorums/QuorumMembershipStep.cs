@@ -1,15 +1,11 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Upgrades;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Quorums;
+using GitOpsKafka.Core.Kinds.Clusters.Topology;
+using GitOpsKafka.Worker.Clusters.Upgrades;
+using GitOpsKafka.Worker.Deletions;
 
-namespace GitOpsKafka.Controllers.Clusters.Quorums;
+namespace GitOpsKafka.Worker.Clusters.Quorums;
 
 /// <summary>
 /// Adds new controllers as voters, one at a time after they have caught up, and removes voters before their controllers

@@ -1,13 +1,9 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Upgrades;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Replication;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Replication;
+using GitOpsKafka.Worker.Clusters.Upgrades;
 
-namespace GitOpsKafka.Controllers.Clusters.Replication;
+namespace GitOpsKafka.Worker.Clusters.Replication;
 
 /// <summary>Reports Kafka's internal topics in the status. Kafka creates each one when a client first needs it.</summary>
 internal sealed class InternalTopicLoop(

@@ -1,15 +1,11 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Kafka.Moving;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Upgrades;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Replication;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kafka.Moving;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Replication;
+using GitOpsKafka.Worker.Clusters.Upgrades;
 
-namespace GitOpsKafka.Controllers.Clusters.Replication;
+namespace GitOpsKafka.Worker.Clusters.Replication;
 
 /// <summary>
 /// Raises the replication of Kafka's internal topics. It decides from Kafka's state in every pass, so it can be killed at

@@ -1,12 +1,7 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
-namespace GitOpsKafka.Controllers.Clusters.Rolling;
+namespace GitOpsKafka.Worker.Clusters.Rolling;
 
 /// <summary>
 /// Tracks the progress of the replicas that one run waits for, and whether they are still growing. Not thread-safe;

@@ -1,9 +1,6 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
-namespace GitOpsKafka.Controllers.Clusters.Rolling;
+namespace GitOpsKafka.Worker.Clusters.Rolling;
 
 /// <summary>
 /// Reports the progress of the replicas that a rolling restart waits for, in the status and in the audit log.

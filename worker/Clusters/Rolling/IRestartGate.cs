@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Controllers.Clusters.Rolling;
+namespace GitOpsKafka.Worker.Clusters.Rolling;
 
 /// <summary>Lets the resources in a cluster delay its next restart.</summary>
 internal interface IRestartGate

@@ -1,13 +1,7 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rules;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
-namespace GitOpsKafka.Controllers.Clusters.Rolling;
+namespace GitOpsKafka.Worker.Clusters.Rolling;
 
 /// <summary>
 /// Elects the preferred leaders when the nodes of a cluster have settled after a rolling restart. This is best effort:

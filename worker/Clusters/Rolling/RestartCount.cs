@@ -1,7 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
-namespace GitOpsKafka.Controllers.Clusters.Rolling;
+namespace GitOpsKafka.Worker.Clusters.Rolling;
 
 /// <summary>
 /// Counts the restarts of one change across the phases of a security change or a migration, each of which has its own

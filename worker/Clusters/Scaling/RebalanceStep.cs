@@ -1,13 +1,10 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Operations;
-using GitOpsKafka.Controllers.Clusters.Volumes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Kinds.Clusters.Scaling;
+using GitOpsKafka.Worker.Clusters.Operations;
+using GitOpsKafka.Worker.Clusters.Volumes;
 
-namespace GitOpsKafka.Controllers.Clusters.Scaling;
+namespace GitOpsKafka.Worker.Clusters.Scaling;
 
 /// <summary>
 /// Moves a share of the partitions to new brokers when all nodes are ready, and cancels the remaining moves of a

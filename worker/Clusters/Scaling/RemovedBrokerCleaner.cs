@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Migration;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Migration;
+using GitOpsKafka.Core.Kinds.Clusters.Scaling;
 
-namespace GitOpsKafka.Controllers.Clusters.Scaling;
+namespace GitOpsKafka.Worker.Clusters.Scaling;
 
 /// <summary>
 /// Unregisters brokers that were removed permanently, and deletes their reclaimable PVCs. Kafka would otherwise wait

@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
 
-namespace GitOpsKafka.Controllers.Clusters.Scaling;
+namespace GitOpsKafka.Worker.Clusters.Scaling;
 
 /// <summary>Measures for how long every sample has found a measure skewed, for each measure. Not thread-safe.</summary>
 internal sealed class SkewTimer

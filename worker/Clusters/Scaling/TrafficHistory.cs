@@ -1,9 +1,6 @@
-using System.Collections.Concurrent;
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing;
 
-namespace GitOpsKafka.Controllers.Clusters.Scaling;
+namespace GitOpsKafka.Worker.Clusters.Scaling;
 
 /// <summary>Holds the recent traffic of each cluster that rebalances automatically, by its UID. Thread-safe.</summary>
 internal sealed class TrafficHistory(TimeProvider time)

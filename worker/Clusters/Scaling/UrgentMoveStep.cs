@@ -1,7 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
-namespace GitOpsKafka.Controllers.Clusters.Scaling;
+namespace GitOpsKafka.Worker.Clusters.Scaling;
 
 /// <summary>
 /// Performs the partition moves that must not wait until all nodes are ready, because that may never happen: the drain

@@ -1,12 +1,10 @@
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Volumes;
+using GitOpsKafka.Worker.Deletions;
 
-namespace GitOpsKafka.Controllers.Clusters.Scaling;
+namespace GitOpsKafka.Worker.Clusters.Scaling;
 
 /// <summary>
 /// Expands the volumes of a running cluster. It raises the storage request of each PVC and waits until all are

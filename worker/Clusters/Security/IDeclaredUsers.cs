@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Controllers.Clusters.Security;
+namespace GitOpsKafka.Worker.Clusters.Security;
 
 /// <summary>What a security change must know about the users of a cluster. Implementations are thread-safe.</summary>
 internal interface IDeclaredUsers

@@ -1,12 +1,7 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
 
-namespace GitOpsKafka.Controllers.Clusters.Security;
+namespace GitOpsKafka.Worker.Clusters.Security;
 
 /// <summary>
 /// Removes the <see cref="OpenAcls"/> that have outlived their record. A KafkaCluster that is recreated during a

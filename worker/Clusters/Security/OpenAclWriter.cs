@@ -1,9 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
 
-namespace GitOpsKafka.Controllers.Clusters.Security;
+namespace GitOpsKafka.Worker.Clusters.Security;
 
 /// <summary>Adds and removes the <see cref="OpenAcls"/> of a cluster. Both are idempotent. Thread-safe.</summary>
 internal sealed class OpenAclWriter(IKafkaAdminProvider kafka, IDeclaredUsers users)

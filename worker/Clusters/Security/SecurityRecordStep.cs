@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters;
 
-namespace GitOpsKafka.Controllers.Clusters.Security;
+namespace GitOpsKafka.Worker.Clusters.Security;
 
 /// <summary>
 /// Records the first phase of a security change while the previous spec is still known. It also turns a reverted change

@@ -1,18 +1,15 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Controllers.Clusters.Operations;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using static GitOpsKafka.Platform.Kinds.Clusters.Security.SecurityPhase;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
+using GitOpsKafka.Worker.Clusters.Certificates;
+using GitOpsKafka.Worker.Clusters.Operations;
+using GitOpsKafka.Worker.Deletions;
+using static GitOpsKafka.Core.Kinds.Clusters.Security.SecurityPhase;
 
-namespace GitOpsKafka.Controllers.Clusters.Security;
+namespace GitOpsKafka.Worker.Clusters.Security;
 
 /// <summary>
 /// Starts the next phase of a security change when all nodes run the current one. It keeps no state, so the worker can

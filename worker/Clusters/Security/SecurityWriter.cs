@@ -1,9 +1,6 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
 
-namespace GitOpsKafka.Controllers.Clusters.Security;
+namespace GitOpsKafka.Worker.Clusters.Security;
 
 /// <summary>Writes the <see cref="SecurityRecord"/> of a cluster. Thread-safe.</summary>
 internal sealed class SecurityWriter(IKubernetesApi kubernetes, OutcomeReporter reporter, TimeProvider time)

@@ -1,16 +1,11 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Controllers.Clusters.Nodes;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Worker.Clusters.Certificates;
+using GitOpsKafka.Worker.Clusters.Nodes;
+using GitOpsKafka.Worker.Writes;
 
-namespace GitOpsKafka.Controllers.Clusters.Teardowns;
+namespace GitOpsKafka.Worker.Clusters.Teardowns;
 
 /// <summary>
 /// Tears down terminating clusters, regardless of who deleted them. It takes the next step after each watch event. Its

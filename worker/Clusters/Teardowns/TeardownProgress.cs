@@ -1,9 +1,7 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
 
-namespace GitOpsKafka.Controllers.Clusters.Teardowns;
+namespace GitOpsKafka.Worker.Clusters.Teardowns;
 
 /// <summary>
 /// Checks whether a deleted cluster still exists, and reports the progress in the audit log. It does not matter which

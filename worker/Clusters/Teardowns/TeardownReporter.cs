@@ -1,13 +1,7 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Status;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Status;
 
-namespace GitOpsKafka.Controllers.Clusters.Teardowns;
+namespace GitOpsKafka.Worker.Clusters.Teardowns;
 
 /// <summary>
 /// Reports the progress of a teardown in the status, and each stage once as a Kubernetes event and in the log. Another

@@ -1,17 +1,13 @@
 using System.Diagnostics;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Operations;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Rules.KafkaSettings;
+using GitOpsKafka.Worker.Clusters.Operations;
+using GitOpsKafka.Worker.Deletions;
 
-namespace GitOpsKafka.Controllers.Clusters.Upgrades;
+namespace GitOpsKafka.Worker.Clusters.Upgrades;
 
 /// <summary>
 /// Finalizes the upgrade of a ZooKeeper-based cluster by recording the new inter-broker protocol version in the status.

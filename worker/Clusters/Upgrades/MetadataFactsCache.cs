@@ -1,14 +1,11 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
-using GitOpsKafka.Platform.Kinds.Clusters.Replication;
-using GitOpsKafka.Platform.Kinds.Clusters.Status;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Quorums;
+using GitOpsKafka.Core.Kinds.Clusters.Replication;
+using GitOpsKafka.Core.Kinds.Clusters.Status;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Controllers.Clusters.Upgrades;
+namespace GitOpsKafka.Worker.Clusters.Upgrades;
 
 /// <summary>
 /// Holds the metadata facts that Kafka reported and the status does not show yet, by UID of the KafkaCluster. They are

@@ -1,11 +1,8 @@
-using GitOpsKafka.Adapters.Kafka.Moving;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Clients.Kafka.Moving;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Controllers.Clusters.Volumes;
+namespace GitOpsKafka.Worker.Clusters.Volumes;
 
 /// <summary>Moves replicas between the log directories of their brokers, in throttled batches. Thread-safe.</summary>
 internal sealed class LogDirMover(IKafkaAdminProvider kafka, OutcomeReporter reporter, TimeProvider time)

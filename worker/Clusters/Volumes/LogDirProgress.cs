@@ -1,8 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing;
 
-namespace GitOpsKafka.Controllers.Clusters.Volumes;
+namespace GitOpsKafka.Worker.Clusters.Volumes;
 
 /// <summary>What one run has seen of the moves between log directories. Not thread-safe; held only in memory.</summary>
 internal sealed class LogDirProgress

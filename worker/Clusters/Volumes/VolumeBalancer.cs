@@ -1,12 +1,10 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Monitoring;
-using GitOpsKafka.Controllers.Clusters.Operations;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Worker.Clusters.Monitoring;
+using GitOpsKafka.Worker.Clusters.Operations;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Clusters.Volumes;
+namespace GitOpsKafka.Worker.Clusters.Volumes;
 
 /// <summary>Performs the last part of an automatic rebalance: the moves within each broker. Thread-safe.</summary>
 internal sealed class VolumeBalancer(LogDirMover mover, PauseGate pauses)

@@ -1,12 +1,7 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Volumes;
 
-namespace GitOpsKafka.Controllers.Clusters.Volumes;
+namespace GitOpsKafka.Worker.Clusters.Volumes;
 
 /// <summary>
 /// Empties the removed volumes between two rolling restarts, and releases them when no node uses them. Each pass

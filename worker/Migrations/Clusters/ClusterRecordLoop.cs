@@ -1,15 +1,9 @@
-using GitOpsKafka.Controllers.Clusters;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Quotas;
+using GitOpsKafka.Core.Kinds.Clusters.Scaling;
+using GitOpsKafka.Core.Kinds.Clusters.Topology;
+using GitOpsKafka.Worker.Clusters;
 
-namespace GitOpsKafka.Controllers.Migrations.Clusters;
+namespace GitOpsKafka.Worker.Migrations.Clusters;
 
 /// <summary>
 /// Moves the <see cref="MetadataKeys.FormerClusterRecords"/> to the status. A change may have written a record first,

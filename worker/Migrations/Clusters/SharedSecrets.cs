@@ -1,11 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
-namespace GitOpsKafka.Controllers.Migrations.Clusters;
+namespace GitOpsKafka.Worker.Migrations.Clusters;
 
 /// <summary>
 /// Recognizes a Secret of another tool that a release before 0.2.0 has adopted. This release treats it like a generated

@@ -1,10 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
 
-namespace GitOpsKafka.Controllers.Migrations.Clusters;
+namespace GitOpsKafka.Worker.Migrations.Clusters;
 
 /// <summary>Finds a pending or rejected configuration, which 0.2.0 recorded only on generated objects. Pure.</summary>
 internal static class UnrecordedSettings

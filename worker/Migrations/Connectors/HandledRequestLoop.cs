@@ -1,16 +1,8 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Migrations.Connectors;
+namespace GitOpsKafka.Worker.Migrations.Connectors;
 
 /// <summary>
 /// Converts the handled requests that 0.2.0 listed in the status of a connector or a mirror to records, and then removes

@@ -1,10 +1,7 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Groups;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Controllers.Migrations.Groups;
+namespace GitOpsKafka.Worker.Migrations.Groups;
 
 /// <summary>A ConfigMap in which releases before 0.2.0 recorded the offset resets of one group. Immutable.</summary>
 internal sealed record ResetLedger(ResourceKey Cluster, string Group, IReadOnlyList<ResetLedger.Entry> Entries)

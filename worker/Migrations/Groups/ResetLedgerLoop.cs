@@ -1,14 +1,9 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Groups;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Migrations.Groups;
+namespace GitOpsKafka.Worker.Migrations.Groups;
 
 /// <summary>
 /// Converts each entry of a <see cref="ResetLedger"/> to a record, and then deletes the ledger. A record needs the

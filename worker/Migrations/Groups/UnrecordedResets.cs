@@ -1,10 +1,8 @@
-using GitOpsKafka.Controllers.Groups;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Groups;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Groups;
 
-namespace GitOpsKafka.Controllers.Migrations.Groups;
+namespace GitOpsKafka.Worker.Migrations.Groups;
 
 /// <summary>Recognizes a waiting reset that a release before 0.2.0 recorded only in a condition. Pure.</summary>
 internal static class UnrecordedResets

@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Users;
 
-namespace GitOpsKafka.Controllers.Migrations.Users;
+namespace GitOpsKafka.Worker.Migrations.Users;
 
 /// <summary>
 /// Recognizes a password rotation that a release before 0.2.0 has not completed. Its password has no revision, so

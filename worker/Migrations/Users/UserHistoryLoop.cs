@@ -1,12 +1,8 @@
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Migrations.Users;
+namespace GitOpsKafka.Worker.Migrations.Users;
 
 /// <summary>Moves the revoked credentials of a user out of the status of its record.</summary>
 internal sealed class UserHistoryLoop(OperationStore store) : ControlLoop

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Applying;
 
 /// <summary>
 /// Thrown when the API server rejects a GitOpsKafka resource as invalid. Unlike other rejections, this one may be

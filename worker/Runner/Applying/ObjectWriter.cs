@@ -1,13 +1,8 @@
 using System.Net;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Worker.Writes;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Applying;
 
 /// <summary>
 /// Writes the objects of a plan with server-side apply. It forces conflicts, because Git is the source of truth for

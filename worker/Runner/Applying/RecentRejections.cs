@@ -1,8 +1,4 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Applying;
 
 /// <summary>Keeps a removal that an external server rejected from being sent again right away. Thread-safe.</summary>
 internal sealed class RecentRejections(TimeProvider time)

@@ -1,10 +1,4 @@
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Applying;
 
 /// <summary>
 /// Marks the resources that an external server rejected as RetryPending when their

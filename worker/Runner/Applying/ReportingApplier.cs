@@ -1,9 +1,4 @@
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Applying;
 
 /// <summary>
 /// Applies a resource that needs no further work, and whose status belongs to another component. It reports a rejection

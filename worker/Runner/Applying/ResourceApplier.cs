@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Applying;
 
 /// <summary>
 /// Applies the Kubernetes resource of a change, without querying other servers. Afterward, the API server has confirmed

@@ -1,16 +1,10 @@
 using System.Net;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Policies;
+using GitOpsKafka.Worker.Writes;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Guards;
 
 /// <summary>
 /// Checks each manifest that no worker has accepted for its live resource, and records the result. A request does not

@@ -1,11 +1,7 @@
-using System.Collections.Concurrent;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Migrations;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Policies;
+using GitOpsKafka.Core.Policies;
+using GitOpsKafka.Worker.Migrations;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Guards;
 
 /// <summary>
 /// Holds each new <see cref="Acceptance"/> for the next status of its resource. It thus needs no write of its own, and

@@ -1,11 +1,7 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Guards;
 
 /// <summary>
 /// Ends a change that is under a <see cref="Hold"/>, after applying only its Kubernetes resource. The change does not

@@ -1,13 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Guards;
 
 /// <summary>
 /// Keeps the worker from overwriting or deleting a topic, user, subject or connector that another live resource

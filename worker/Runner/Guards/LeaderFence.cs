@@ -1,9 +1,6 @@
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Leases;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Guards;
 
 /// <summary>
 /// Recognizes the events of a reconciler that is no longer the leader (decision 0040). They can arrive at any time,

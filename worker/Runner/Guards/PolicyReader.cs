@@ -1,11 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Identity;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Guards;
 
 /// <summary>
 /// Reads the <see cref="ServerPolicy"/> of a parent from the API server, because a cache could still allow what the

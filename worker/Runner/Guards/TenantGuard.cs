@@ -1,11 +1,7 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Guards;
 
 /// <summary>
 /// Checks the grant of a cluster before the worker acts for a resource in another namespace. The webhook may have been

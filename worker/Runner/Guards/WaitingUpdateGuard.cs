@@ -1,9 +1,6 @@
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Worker.Deletions;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Guards;
 
 /// <summary>
 /// Ends an update whose manifest still waits to be applied, once a revert could no longer withdraw it. A new leader

@@ -1,12 +1,7 @@
 using System.Net;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Worker.Writes;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Guards;
 
 /// <summary>
 /// Checks the generated objects of a change before the first of them is written. A later failure could leave a

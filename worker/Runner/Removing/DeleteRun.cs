@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Removing;
 
 /// <summary>The state of one attempt to delete a resource. Not thread-safe; held only in memory.</summary>
 internal sealed class DeleteRun(RunContext context) : Run(context)

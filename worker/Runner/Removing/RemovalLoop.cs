@@ -1,11 +1,6 @@
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Worker.Writes;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Removing;
 
 /// <summary>
 /// Finalizes the terminating resources of one type, regardless of who deleted them. Only the worker that owns a

@@ -1,14 +1,8 @@
-using GitOpsKafka.Controllers.Approvals;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Status;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Worker.Approvals;
+using GitOpsKafka.Worker.Deletions;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Reporting;
 
 /// <summary>
 /// Reports on a resource that one of its changes is blocked. It sets a condition for the duration of the block, and

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Reporting;
 
 /// <summary>
 /// The parts of a status that report a blocked change. They are written and removed together. Immutable.

@@ -1,8 +1,6 @@
-using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Reporting;
 
 /// <summary>Exports the outcomes and durations of changes. The labels never name a resource. Thread-safe.</summary>
 internal sealed class ChangeMetrics

@@ -1,8 +1,7 @@
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Tracing;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Reporting;
 
 /// <summary>Describes one attempt to apply a change as a span. Thread-safe.</summary>
 internal static class ChangeSpan

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Events;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Reporting;
 
 /// <summary>
 /// Measures how fast the amount of data that remains to be copied decreases. Not thread-safe; held only in memory.

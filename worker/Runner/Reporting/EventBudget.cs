@@ -1,7 +1,4 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Reporting;
 
 /// <summary>
 /// Decides which changes get Normal Kubernetes events, with one token bucket for each parent and kind. The events of a

@@ -1,7 +1,6 @@
-using GitOpsKafka.Controllers.Sla;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Worker.Sla;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Reporting;
 
 /// <summary>Adds to the outcome of a change what the canary measured in the meantime. Thread-safe.</summary>
 internal sealed class ImpactMeter(ProbeRecorder recorder, TimeProvider time)

@@ -1,9 +1,6 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Clients.Kubernetes;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Reporting;
 
 /// <summary>
 /// Records Kubernetes events for <c>kubectl describe</c>. They expire after an hour and may be lost; the audit log is

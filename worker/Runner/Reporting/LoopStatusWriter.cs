@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Reporting;
 
 /// <summary>Writes statuses for a loop that retries, and logs a repeated failure only once. Thread-safe.</summary>
 internal sealed class LoopStatusWriter(StatusWriter writer, TimeProvider time, ILogger logger)

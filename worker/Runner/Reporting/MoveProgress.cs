@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Reporting;
 
 /// <summary>
 /// Tracks the progress of the partition reassignments of one run. Not thread-safe; held only in memory.

@@ -1,12 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-using Microsoft.Extensions.Logging;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Reporting;
 
 /// <summary>
 /// Reports the progress and the outcome of a change in the audit log, in Kubernetes events, in the status and in the

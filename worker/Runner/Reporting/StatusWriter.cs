@@ -1,17 +1,10 @@
 using System.Net;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Migrations;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Worker.Migrations;
+using GitOpsKafka.Worker.Writes;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Reporting;
 
 /// <summary>Writes the status of a resource if it differs from the live status.</summary>
 /// <param name="podProblems">Explains failing pods in the conditions of every kind. Null omits that.</param>

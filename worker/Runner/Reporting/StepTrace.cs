@@ -1,8 +1,7 @@
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Tracing;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Reporting;
 
 /// <summary>
 /// Records the steps of one change as spans. A waiting change repeats its step every few seconds, possibly for hours,

@@ -1,7 +1,6 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Contracts;
+using GitOpsKafka.Clients.Bus.Delivering;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Waiting;
 
 /// <summary>
 /// The failures of all changes that need one Kafka cluster, registry or Connect cluster. A few changes wait for their

@@ -1,7 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Waiting;
 
 /// <summary>The wait of one change for its Kafka cluster, registry or Connect cluster. Not thread-safe.</summary>
 /// <param name="waitForPollInterval">Completes after one poll interval.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Waiting;
 
 /// <summary>
 /// The progress deadline of one piece of work. It expires only when the work makes no progress. The total time is

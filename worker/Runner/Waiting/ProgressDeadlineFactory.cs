@@ -1,10 +1,7 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Waiting;
 
 /// <summary>
 /// Creates the deadlines with which changes wait for the live state to change and detect a lack of progress.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Waiting;
 
 /// <summary>Describes the progress deadline of a change that waits for its own pods. Immutable.</summary>
 /// <param name="Timeout">The maximum time without progress.</param>

@@ -1,10 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Worker.Runner.Waiting;
 
 /// <summary>
 /// Waits between the steps of one run, reports the wait and applies the deadlines. Each wait returns the outcome of the

@@ -1,14 +1,10 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rendering;
-using GitOpsKafka.Platform.Kinds.Users.Rotations;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Logins;
+using GitOpsKafka.Core.Kinds.Users.Rendering;
+using GitOpsKafka.Core.Kinds.Users.Rotations;
 
-namespace GitOpsKafka.Controllers.Users.Rotations;
+namespace GitOpsKafka.Worker.Users.Rotations;
 
 /// <summary>
 /// Keeps the certificate of a user from having the name of a revoked one. A super user keeps its name, because its

@@ -1,12 +1,8 @@
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rotations;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Rotations;
+using GitOpsKafka.Worker.Operations;
 
-namespace GitOpsKafka.Controllers.Users.Rotations;
+namespace GitOpsKafka.Worker.Users.Rotations;
 
 /// <summary>
 /// Creates the records that appear in a grace period, when a user has no change: that of a rotation without a request,

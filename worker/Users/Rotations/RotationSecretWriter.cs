@@ -1,12 +1,8 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rotations;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Logins;
+using GitOpsKafka.Core.Kinds.Users.Rotations;
 
-namespace GitOpsKafka.Controllers.Users.Rotations;
+namespace GitOpsKafka.Worker.Users.Rotations;
 
 /// <summary>
 /// Writes the Secret of one user with graceful rotation. Each write fails if the Secret has changed since the previous

@@ -1,7 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rotations;
+using GitOpsKafka.Core.Kinds.Users.Logins;
+using GitOpsKafka.Core.Kinds.Users.Rotations;
 
-namespace GitOpsKafka.Controllers.Users.Rotations;
+namespace GitOpsKafka.Worker.Users.Rotations;
 
 /// <summary>The state from which a change of a user with further names starts. Immutable.</summary>
 /// <param name="Stored">The corrected state of the Secret; null if it has no usable credential.</param>

@@ -1,10 +1,9 @@
 using System.Net;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rotations;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Logins;
+using GitOpsKafka.Core.Kinds.Users.Rotations;
 
-namespace GitOpsKafka.Controllers.Users.Rotations;
+namespace GitOpsKafka.Worker.Users.Rotations;
 
 /// <summary>
 /// Finds rotated names that have ACLs although neither the Secret nor the status knows them. A name derives from the

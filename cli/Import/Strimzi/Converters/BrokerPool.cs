@@ -1,8 +1,7 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>The name and the IDs that a KafkaNodePool gets in <c>spec.brokerPools</c>. They satisfy KC-167.</summary>
 internal sealed partial record BrokerPool(StrimziResource Source, string Name, int FirstId)

@@ -1,9 +1,8 @@
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Import.Strimzi.Input;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>
 /// Converts the ways in which Strimzi's resources name a Kafka cluster: a label, or a bootstrap address.

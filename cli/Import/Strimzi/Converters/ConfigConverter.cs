@@ -1,7 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>Converts the entries of <c>config</c> maps.</summary>
 internal static class ConfigConverter

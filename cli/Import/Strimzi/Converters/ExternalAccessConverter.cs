@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using System.Net;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>
 /// Converts the <c>configuration</c> of an external listener. While both clusters run in one Kubernetes cluster, the

@@ -1,10 +1,7 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Import.Strimzi.Input;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>Converts a Kafka to an ExternalKafkaCluster that connects to one of its listeners.</summary>
 internal sealed class ExternalClusterConverter(Conversion conversion, StrimziResource kafka)

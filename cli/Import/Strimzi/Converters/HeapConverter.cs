@@ -1,11 +1,8 @@
-using System.Globalization;
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Import.Strimzi.Input;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
+using GitOpsKafka.Core.Rules.General;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>
 /// Computes the heap that a JVM has under Strimzi, which derives it from the memory of the container unless

@@ -1,9 +1,8 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Strimzi.Input;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>
 /// Converts a listener. If a part of it is not supported, the new listener accepts fewer clients and never more.

@@ -1,9 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Strimzi.Input;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>Converts the levels in Strimzi's <c>logging</c>, which are properties of Log4j 1 or Log4j 2.</summary>
 internal static class LoggingConverter

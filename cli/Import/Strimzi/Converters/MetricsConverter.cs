@@ -1,9 +1,6 @@
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Strimzi.Input;
-using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>Converts <c>metricsConfig</c> with the exporter rules in its ConfigMap.</summary>
 internal static class MetricsConverter

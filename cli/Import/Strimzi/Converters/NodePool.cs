@@ -1,6 +1,6 @@
-using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>
 /// The settings of a group of identical nodes: a KafkaNodePool, the brokers of a Kafka without pools, or its ZooKeeper

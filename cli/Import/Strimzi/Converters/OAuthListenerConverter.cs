@@ -1,8 +1,7 @@
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>
 /// Converts the OAuth settings of a listener. Version <c>v1beta2</c> has the authentication type <c>oauth</c>, and

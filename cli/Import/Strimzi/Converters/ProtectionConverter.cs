@@ -1,9 +1,8 @@
-using GitOpsKafka.Import.Strimzi.Input;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
+using GitOpsKafka.Core.Kinds;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>
 /// Converts the labels and annotations that keep Argo CD, Flux, Helm or Strimzi from deleting something. GitOpsKafka

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>Converts Strimzi's storage types: <c>ephemeral</c>, <c>persistent-claim</c> and <c>jbod</c>.</summary>
 internal static class StorageConverter

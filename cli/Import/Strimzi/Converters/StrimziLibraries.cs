@@ -1,7 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>
 /// The libraries that Strimzi's image has and the apache/kafka image lacks. They become plugins from the user's image.

@@ -1,8 +1,7 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Strimzi.Input;
-using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>Converts a KafkaTopic of Strimzi.</summary>
 internal static class TopicConverter

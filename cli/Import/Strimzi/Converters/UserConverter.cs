@@ -1,8 +1,7 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Strimzi.Input;
-using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
+using GitOpsKafka.Core.Kinds.Users;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters;
 
 /// <summary>Converts a KafkaUser of Strimzi. No conversion changes a password.</summary>
 internal sealed class UserConverter(Conversion conversion, StrimziResource user)

@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Import.Strimzi.Input;
+namespace GitOpsKafka.Cli.Import.Strimzi.Input;
 
 /// <summary>
 /// A field of a Strimzi resource, which records the output values that were derived from it. Reading a field does not

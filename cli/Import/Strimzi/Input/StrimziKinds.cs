@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Import.Strimzi.Input;
+namespace GitOpsKafka.Cli.Import.Strimzi.Input;
 
 /// <summary>
 /// The kinds that users of Strimzi write. Source: https://strimzi.io/docs/operators/latest/configuring.

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Manifests;
-
-namespace GitOpsKafka.Import.Strimzi.Input;
+namespace GitOpsKafka.Cli.Import.Strimzi.Input;
 
 /// <summary>One object of the input, which may also belong to another tool. Not thread-safe.</summary>
 internal sealed class StrimziResource

@@ -1,10 +1,6 @@
 using System.Net;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Import.Strimzi.Input;
+namespace GitOpsKafka.Cli.Import.Strimzi.Input;
 
 /// <summary>Lists Strimzi's resources on a Kubernetes API server. It reads no Secrets.</summary>
 internal sealed class StrimziServerReader(IKubernetesApi kubernetes)

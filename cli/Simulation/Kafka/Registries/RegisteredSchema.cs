@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka.Registries;
 
 /// <summary>One version of a subject. Guarded by the registry's lock.</summary>
 /// <param name="Text">The identity of the schema: its type, definition and references.</param>

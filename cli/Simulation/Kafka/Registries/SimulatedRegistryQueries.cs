@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka.Registries;
 
 /// <summary>Previews changes with the compatibility rule of a simulated registry. Thread-safe.</summary>
 /// <param name="connect">Returns the registry, or throws a <see cref="ServerApiException"/>.</param>

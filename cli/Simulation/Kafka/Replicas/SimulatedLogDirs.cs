@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka.Replicas;
 
 /// <summary>Tracks in which log directory each replica of one broker is. Guarded by the cluster's lock.</summary>
 internal sealed class SimulatedLogDirs

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka.Replicas;
 
 /// <summary>The reassignment of one partition while it is in progress. Immutable.</summary>
 /// <param name="Original">The replicas before the reassignment.</param>

@@ -1,7 +1,6 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka.Replicas;
 
 /// <summary>
 /// Computes how long it takes to copy replicas to a broker. A broker receives one replica at a time at network speed,

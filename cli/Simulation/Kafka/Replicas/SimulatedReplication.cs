@@ -1,6 +1,6 @@
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Cli.Simulation.Time;
 
-namespace GitOpsKafka.Simulation.Kafka;
+namespace GitOpsKafka.Cli.Simulation.Kafka.Replicas;
 
 /// <summary>
 /// Updates leaders and in-sync replicas as the brokers of one cluster start, stop and catch up. Guarded by the

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using System.Net;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Simulation.Kubernetes.Apply;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes.Apply;
 
 /// <summary>
 /// Computes which manager owns which fields after a write. Source:

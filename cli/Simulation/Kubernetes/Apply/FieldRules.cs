@@ -1,8 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Simulation.Kubernetes.Apply;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes.Apply;
 
 /// <summary>
 /// Describes how the lists and maps of a type are merged: by key, as a set or atomically. A path consists of field

@@ -1,7 +1,4 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-
-namespace GitOpsKafka.Simulation.Kubernetes.Apply;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes.Apply;
 
 /// <summary>
 /// A set of fields of one object, stored as a tree. Its steps use the <c>fieldsV1</c> notation: <c>f:spec</c>,

@@ -1,7 +1,4 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-
-namespace GitOpsKafka.Simulation.Kubernetes.Apply;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes.Apply;
 
 /// <summary>Identifies the items of lists that are merged by key or as a set.</summary>
 internal static class ListItems

@@ -1,7 +1,4 @@
-using System.Globalization;
-using System.Text.Json.Nodes;
-
-namespace GitOpsKafka.Simulation.Kubernetes.Apply;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes.Apply;
 
 /// <summary>One entry of <c>metadata.managedFields</c>. Immutable.</summary>
 internal sealed record ManagedFieldsEntry(FieldManager Manager, string ApiVersion, DateTimeOffset Time, FieldSet Fields)

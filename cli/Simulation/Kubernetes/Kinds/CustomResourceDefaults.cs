@@ -1,10 +1,7 @@
 using System.ComponentModel;
 using System.Reflection;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Simulation.Kubernetes.Kinds;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
 
 /// <summary>
 /// Sets the defaults that the generated schemas declare through <see cref="DefaultValueAttribute"/>. A field gets its

@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
-
-namespace GitOpsKafka.Simulation.Kubernetes.Kinds;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
 
 /// <summary>JSON helpers for setting defaults.</summary>
 internal static class JsonDefaulting

@@ -1,10 +1,7 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes.Apply;
+using GitOpsKafka.Cli.Simulation.Kubernetes.Apply;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Simulation.Kubernetes.Kinds;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
 
 /// <summary>
 /// Describes how the API server treats one type: its subresources, generation, merge rules, defaults and validation.

@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
-
-namespace GitOpsKafka.Simulation.Kubernetes.Kinds;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
 
 /// <summary>Validates a change of the resources of a pod. Source: ValidatePodResize in Kubernetes 1.34.</summary>
 internal static class PodRules

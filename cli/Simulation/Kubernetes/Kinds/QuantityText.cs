@@ -1,8 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
-namespace GitOpsKafka.Simulation.Kubernetes.Kinds;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
 
 /// <summary>
 /// Formats quantities as the API server does for its built-in types: <c>1000m</c> becomes <c>1</c>, and <c>1024Mi</c>

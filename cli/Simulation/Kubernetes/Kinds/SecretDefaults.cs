@@ -1,7 +1,4 @@
-using System.Text;
-using System.Text.Json.Nodes;
-
-namespace GitOpsKafka.Simulation.Kubernetes.Kinds;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
 
 /// <summary>
 /// Sets the default type of a Secret and moves <c>stringData</c> into <c>data</c>, as the API server does.

@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
-
-namespace GitOpsKafka.Simulation.Kubernetes.Kinds;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
 
 /// <summary>
 /// Sets the API server's defaults for a Service, and allocates its cluster IP and node ports. Source:

@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
-
-namespace GitOpsKafka.Simulation.Kubernetes.Kinds;
+namespace GitOpsKafka.Cli.Simulation.Kubernetes.Kinds;
 
 /// <summary>
 /// Simulates the parts of the API server's StatefulSet validation that GitOpsKafka can trigger. Source:

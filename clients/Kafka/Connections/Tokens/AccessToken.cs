@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka.Connections.Tokens;
+namespace GitOpsKafka.Clients.Kafka.Connections.Tokens;
 
 /// <summary>A bearer token for SASL OAUTHBEARER. Immutable. Its string form does not contain the token.</summary>
 internal sealed record AccessToken(SensitiveText Value, DateTimeOffset IssuedAt, DateTimeOffset ExpiresAt)

@@ -1,8 +1,7 @@
 using Amazon.Runtime;
 using Amazon.Runtime.Credentials;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Kafka.Connections.Tokens;
+namespace GitOpsKafka.Clients.Kafka.Connections.Tokens;
 
 /// <summary>
 /// Reads the AWS identity of this process from the default credential chain of the AWS SDK, which caches and refreshes

@@ -1,7 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka.Connections.Tokens;
+namespace GitOpsKafka.Clients.Kafka.Connections.Tokens;
 
 /// <summary>
 /// Presigns GET requests for the path <c>/</c> with AWS Signature Version 4. The AWS SDK has this only in its internal

@@ -1,8 +1,6 @@
 using System.Buffers.Text;
-using System.Text;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Kafka.Connections.Tokens;
+namespace GitOpsKafka.Clients.Kafka.Connections.Tokens;
 
 /// <summary>
 /// Creates the tokens of Amazon MSK's IAM access control. A token is a presigned URL for the action

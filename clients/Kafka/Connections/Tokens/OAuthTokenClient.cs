@@ -1,10 +1,8 @@
 using System.Net;
 using System.Net.Http.Headers;
-using System.Text;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Kafka.Connections.Tokens;
+namespace GitOpsKafka.Clients.Kafka.Connections.Tokens;
 
 /// <summary>Requests tokens with the client credentials grant. Thread-safe. Source: RFC 6749, section 4.4.</summary>
 internal sealed class OAuthTokenClient(SaslSettings.OAuth settings, TimeProvider time)

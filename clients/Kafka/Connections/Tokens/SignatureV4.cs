@@ -1,8 +1,6 @@
-using System.Globalization;
 using System.Security.Cryptography;
-using System.Text;
 
-namespace GitOpsKafka.Kafka.Connections.Tokens;
+namespace GitOpsKafka.Clients.Kafka.Connections.Tokens;
 
 /// <summary>
 /// Signs canonical requests with AWS Signature Version 4, which Google Cloud Storage uses under another name. Pure.

@@ -1,11 +1,8 @@
 using System.Buffers.Text;
-using System.Globalization;
 using System.Net;
-using System.Text.Json;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Kafka.Connections.Tokens;
+namespace GitOpsKafka.Clients.Kafka.Connections.Tokens;
 
 /// <summary>Parses the responses of a token endpoint. Pure. Source: RFC 6749, sections 5.1 and 5.2.</summary>
 internal static partial class TokenResponse

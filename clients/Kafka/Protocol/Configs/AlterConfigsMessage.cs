@@ -1,6 +1,6 @@
 using Confluent.Kafka;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Configs;
 
 /// <summary>
 /// IncrementalAlterConfigs, version 1 (Kafka 2.4 and later), which alters the configuration of topics and brokers.

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Text;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Configs;
 
 /// <summary>
 /// DescribeConfigs, version 4. Any broker describes topics, but a broker describes only its own broker configuration.

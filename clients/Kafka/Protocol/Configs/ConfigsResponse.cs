@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
 using Confluent.Kafka;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Configs;
 
 /// <summary>The configuration of one topic or broker in a DescribeConfigs response. Immutable.</summary>
 /// <param name="Name">The topic name or the broker id.</param>

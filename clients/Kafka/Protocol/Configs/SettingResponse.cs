@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
 using Confluent.Kafka.Admin;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Configs;
 
 /// <summary>The effective value of one setting in a DescribeConfigs response. Immutable.</summary>
 /// <param name="Value">Null for a sensitive setting.</param>

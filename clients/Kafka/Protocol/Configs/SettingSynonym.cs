@@ -1,6 +1,6 @@
 using Confluent.Kafka.Admin;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Configs;
 
 /// <summary>The value of a setting at one configuration level. Immutable.</summary>
 /// <param name="Name">

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Configs;
 
 /// <summary>A change of the configuration of one topic. Immutable.</summary>
 /// <param name="Changes">The new values. A null value deletes the setting.</param>

@@ -1,6 +1,7 @@
 using Confluent.Kafka;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Groups;
 
 /// <summary>
 /// AlterShareGroupOffsets, version 0. The coordinator creates a missing group, and reports NonEmptyGroup while the

@@ -1,4 +1,7 @@
-namespace GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol.Configs;
+
+namespace GitOpsKafka.Clients.Kafka.Protocol.Groups;
 
 /// <summary>
 /// ListConfigResources, version 1 (Kafka 4.1 and later), which needs DescribeConfigs on the cluster. Pure. Source:

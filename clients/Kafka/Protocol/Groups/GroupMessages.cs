@@ -1,7 +1,7 @@
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Groups;
 
 /// <summary>
 /// ListGroups versions 4 and 5, FindCoordinator versions 3, 4 and 6, and OffsetFetch versions 7 and 8. Pure.

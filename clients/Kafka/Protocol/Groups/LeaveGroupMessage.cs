@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Groups;
 
 /// <summary>
 /// LeaveGroup, version 4, which the coordinator of the group serves. Pure. Source:

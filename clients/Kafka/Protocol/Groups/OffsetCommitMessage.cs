@@ -1,6 +1,7 @@
 using Confluent.Kafka;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Groups;
 
 /// <summary>
 /// OffsetCommit, version 8, from outside the group. The coordinator accepts it only while the group has no members,

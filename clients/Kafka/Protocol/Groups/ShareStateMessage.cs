@@ -1,4 +1,6 @@
-namespace GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Calls;
+
+namespace GitOpsKafka.Clients.Kafka.Protocol.Groups;
 
 /// <summary>
 /// ReadShareGroupState, version 0, which the share coordinator of a partition serves. It needs ClusterAction. Pure.

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Groups;
 
 /// <summary>
 /// Reads the members of one group in a StreamsGroupDescribe response, version 0 (KIP-1071). Kafka assigns tasks to

@@ -1,8 +1,7 @@
 using System.Net.Sockets;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Quorums;
 
 /// <summary>
 /// Sends requests that only the controller serves. In ZooKeeper mode, the controller is one of the brokers. In KRaft

@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Quorums;
 
 /// <summary>
 /// DescribeCluster, version 1, and ControllerRegistration, version 0, which read and write the registrations of the

@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Quorums;
 
 /// <summary>
 /// DescribeQuorum, versions 1 (Kafka 3.3) and 2 (Kafka 3.9), which returns the voters of the metadata quorum and their

@@ -1,6 +1,7 @@
 using Confluent.Kafka;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Quorums;
 
 /// <summary>
 /// UnregisterBroker, version 0, which removes a broker's registration. Pure. Source: KIP-631 and

@@ -1,7 +1,7 @@
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Quorums;
 
 /// <summary>
 /// UpdateFeatures, versions 1 and 2 (Kafka 3.3 and later), which upgrades feature levels atomically. Pure. Source:

@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Quorums;
 
 /// <summary>
 /// AddRaftVoter, versions 0 and 1, and RemoveRaftVoter, version 0, which change the voters of the metadata quorum. Any

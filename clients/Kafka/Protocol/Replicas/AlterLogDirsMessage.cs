@@ -1,8 +1,7 @@
-using System.Collections.Immutable;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Replicas;
 
 /// <summary>
 /// AlterReplicaLogDirs, version 2, which moves replicas within the broker that receives it. Pure. Source: KIP-113 and

@@ -1,8 +1,7 @@
-using System.Collections.Immutable;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Replicas;
 
 /// <summary>
 /// DescribeLogDirs, versions 2 to 5, which returns the log directories of the broker that receives it.

@@ -1,8 +1,7 @@
-using System.Collections.Immutable;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Replicas;
 
 /// <summary>
 /// Parses the per-partition results of a response, which are grouped by topic: partition number, error code and

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Replicas;
 
 /// <summary>
 /// AlterPartitionReassignments, versions 0 and 1, which starts or cancels reassignments. Pure. Source: KIP-455 and

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Replicas;
 
 /// <summary>
 /// ListPartitionReassignments, version 0, which returns the reassignments in progress. Pure. Source: KIP-455 and

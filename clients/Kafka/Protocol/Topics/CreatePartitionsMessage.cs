@@ -1,6 +1,6 @@
 using Confluent.Kafka;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Topics;
 
 /// <summary>
 /// CreatePartitions, versions 2 and 3, which the controller serves. In the preferred version 2, a mutation

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Topics;
 
 /// <summary>
 /// CreateTopics, versions 5 to 7, which the controller serves. In the preferred version 5, a mutation

@@ -1,6 +1,6 @@
 using Confluent.Kafka;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Topics;
 
 /// <summary>The result of one topic in a CreateTopics response. Immutable.</summary>
 /// <param name="Config">Its effective configuration according to the controller. It can be empty.</param>

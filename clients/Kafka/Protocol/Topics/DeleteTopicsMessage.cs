@@ -1,6 +1,6 @@
 using Confluent.Kafka;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Topics;
 
 /// <summary>
 /// DeleteTopics, versions 4 to 6, which the controller serves. In the preferred version 4, a mutation

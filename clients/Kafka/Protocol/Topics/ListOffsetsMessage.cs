@@ -1,7 +1,7 @@
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Topics;
 
 /// <summary>
 /// ListOffsets, versions 4 to 8, which the leader of the partitions serves. Pure. Source:

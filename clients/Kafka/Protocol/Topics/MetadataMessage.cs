@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Topics;
 
 /// <summary>
 /// Metadata, versions 8 to 12, which returns the brokers and the topics with their partitions. The request never

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Topics;
 
 /// <summary>The cluster metadata as one broker reports it. Immutable.</summary>
 /// <param name="Topics">The requested topics, including internal ones.</param>

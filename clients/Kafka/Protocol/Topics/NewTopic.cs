@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Topics;
 
 /// <summary>A topic to create. Immutable.</summary>
 internal sealed record NewTopic(

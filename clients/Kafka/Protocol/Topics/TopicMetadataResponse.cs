@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Topics;
 
 /// <summary>One topic in a Metadata response. Immutable.</summary>
 /// <param name="Error">The reason why no partitions were returned; NoError if the topic exists.</param>

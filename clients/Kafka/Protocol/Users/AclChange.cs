@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Users;
 
 /// <summary>ACLs to add for one user, or to remove. Immutable.</summary>
 /// <param name="Name">The user name.</param>

@@ -1,7 +1,7 @@
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Users;
 
 /// <summary>
 /// DescribeAcls, versions 2 and 3, which any broker serves. Confluent's client is not used, because it supports neither

@@ -1,6 +1,6 @@
 using Confluent.Kafka;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Users;
 
 /// <summary>
 /// CreateAcls and DeleteAcls, versions 2 and 3. Any broker forwards them to the controller. Pure. Source:

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Users;
 
 /// <summary>
 /// An ACL with the numeric codes of the Kafka protocol, so that every principal type and every code of a newer Kafka

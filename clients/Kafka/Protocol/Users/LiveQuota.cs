@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Users;
 
 /// <summary>The quotas of one entity, with the names of the Kafka protocol. Immutable.</summary>
 /// <param name="Entity">The name for each entity type, such as <c>user</c>. A null name is the default.</param>

@@ -1,8 +1,6 @@
 using System.Security.Cryptography;
-using System.Text;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Users;
 
 /// <summary>
 /// The new SCRAM credential of one user, or its removal. It holds a salted hash and never the password.

@@ -1,7 +1,7 @@
-using System.Collections.Immutable;
 using Confluent.Kafka;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Users;
 
 /// <summary>
 /// DescribeUserScramCredentials, version 0, which returns the mechanisms and iteration counts of users and which any

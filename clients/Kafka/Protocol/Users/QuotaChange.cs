@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Users;
 
 /// <summary>The new limits of one quota entity. Immutable.</summary>
 /// <param name="Limits">A null limit is removed.</param>

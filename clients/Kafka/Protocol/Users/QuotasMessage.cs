@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Users;
 
 /// <summary>
 /// DescribeClientQuotas, version 1 (Kafka 2.8 and later), which any broker serves. Pure. Source: KIP-546 and

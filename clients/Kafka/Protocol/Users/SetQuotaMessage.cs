@@ -1,7 +1,6 @@
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Kafka.Protocol;
+namespace GitOpsKafka.Clients.Kafka.Protocol.Users;
 
 /// <summary>
 /// AlterClientQuotas, version 1 (Kafka 2.8 and later). Any broker forwards it to the controller. Pure. Source: KIP-546

@@ -1,8 +1,5 @@
-using System.Collections.Concurrent;
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Hosting;
 using GitOpsKafka.Queries.History.Index;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Queries.History.Feed;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Audit;
 

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.History.Index;
 
 /// <summary>

@@ -1,6 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
-using GitOpsKafka.Platform.Events;
 using Microsoft.Data.Sqlite;
 
 namespace GitOpsKafka.Queries.History.Index;

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace GitOpsKafka.Queries.History.Index;
 
 /// <summary>
-/// One change in memory. It refers to the same events as a <see cref="Platform.Events.ChangeHistory"/>, by their
+/// One change in memory. It refers to the same events as a <see cref="ChangeHistory"/>, by their
 /// numbers in an <see cref="AuditTable"/>. The number 0 means none.
 /// </summary>
 [StructLayout(LayoutKind.Auto)]

@@ -2,7 +2,7 @@ namespace GitOpsKafka.Queries.History.Index;
 
 /// <summary>
 /// Derives the state of each change from its events. It follows the rules of
-/// <see cref="Platform.Events.AuditLogProjection"/>, which keeps whole events and would not fit in memory. A test
+/// <see cref="AuditLogProjection"/>, which keeps whole events and would not fit in memory. A test
 /// compares the two. Not thread-safe.
 /// </summary>
 internal sealed class ChangeTracker(ChunkedList<EventRow> events, ChunkedList<ChangeRow> changes)

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Queries.History.Index;
 
 /// <summary>Counts the changes of one commit. Not thread-safe.</summary>

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Queries.History.Index;
 
 /// <summary>

@@ -1,11 +1,5 @@
 using System.Buffers.Binary;
-using System.Collections.Immutable;
-using System.Globalization;
 using System.Security.Cryptography;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Queries.History.Index;

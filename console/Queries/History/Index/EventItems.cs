@@ -1,6 +1,3 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Queries.History.Index;

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 
 namespace GitOpsKafka.Queries.History.Index;

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.History.Index;
 
 /// <summary>

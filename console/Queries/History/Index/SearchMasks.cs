@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Queries.History.Index;
 
 /// <summary>

@@ -1,5 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Clients.Bus;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History.Feed;
 using Microsoft.Extensions.Logging;

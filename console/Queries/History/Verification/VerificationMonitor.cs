@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.Live;
 

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History.Verification;
 using GitOpsKafka.Queries.Lists;

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History.Index;
 using GitOpsKafka.Queries.Lists;

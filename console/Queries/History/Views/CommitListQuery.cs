@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Queries.Lists;
 
 namespace GitOpsKafka.Queries.History.Views;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Queries.History.Index;
 using GitOpsKafka.Queries.Lists;
 

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History.Index;

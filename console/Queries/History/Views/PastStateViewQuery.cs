@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History.Index;

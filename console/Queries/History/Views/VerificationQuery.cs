@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.AuditCheckpoints;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Clients.AuditCheckpoints;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History.Index;

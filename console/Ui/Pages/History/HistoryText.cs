@@ -1,6 +1,3 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Verification;

@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Clients.Hosting;
 using GitOpsKafka.Queries.Groups;
 using GitOpsKafka.Queries.KafkaState;
 using GitOpsKafka.Queries.Overview;

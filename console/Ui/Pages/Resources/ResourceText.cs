@@ -1,7 +1,4 @@
-using System.Globalization;
-using System.Text.Json;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.Topics;

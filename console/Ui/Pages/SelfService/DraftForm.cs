@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using GitOpsKafka.Platform.Kinds.Topics.Templates;
+using GitOpsKafka.Core.Kinds.Topics.Templates;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Topics;
 

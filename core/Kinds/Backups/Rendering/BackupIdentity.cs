@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Backups.Rendering;
+namespace GitOpsKafka.Core.Kinds.Backups.Rendering;
 
 /// <summary>The names and labels that all objects of one backup or restore share. Immutable.</summary>
 /// <remarks>

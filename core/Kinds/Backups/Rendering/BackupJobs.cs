@@ -1,12 +1,9 @@
-using System.Globalization;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 
-namespace GitOpsKafka.Platform.Kinds.Backups.Rendering;
+namespace GitOpsKafka.Core.Kinds.Backups.Rendering;
 
 /// <summary>Converts a KafkaBackup or a KafkaRestore to the <see cref="BackupJob"/> that its pods run. Pure.</summary>
 public static class BackupJobs

@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 
-namespace GitOpsKafka.Platform.Kinds.Backups.Rendering;
+namespace GitOpsKafka.Core.Kinds.Backups.Rendering;
 
 /// <summary>Derives from an ExternalKafkaCluster what the pods of a backup or a restore may do on it. Pure.</summary>
 internal static class ExternalTargets

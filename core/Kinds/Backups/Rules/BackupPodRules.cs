@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
+using GitOpsKafka.Core.Rules.General;
 
-namespace GitOpsKafka.Platform.Kinds.Backups.Rules;
+namespace GitOpsKafka.Core.Kinds.Backups.Rules;
 
 /// <summary>KB-09 and KB-10: validates the pods and the rate limit of a backup or a restore.</summary>
 internal static class BackupPodRules

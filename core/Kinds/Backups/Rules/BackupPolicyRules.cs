@@ -1,10 +1,9 @@
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Topics.Policies;
-using GitOpsKafka.Platform.Kinds.Topics.Rules;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Topics.Policies;
+using GitOpsKafka.Core.Kinds.Topics.Rules;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Kinds.Backups.Rules;
+namespace GitOpsKafka.Core.Kinds.Backups.Rules;
 
 /// <summary>PO-06: a policy can require that topics are backed up.</summary>
 internal static class BackupPolicyRules

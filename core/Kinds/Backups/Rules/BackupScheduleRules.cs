@@ -1,10 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Topics.Rules;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Topics.Rules;
 
-namespace GitOpsKafka.Platform.Kinds.Backups.Rules;
+namespace GitOpsKafka.Core.Kinds.Backups.Rules;
 
 /// <summary>KB-12 to KB-15: validates the interval and the retention of a backup.</summary>
 internal static class BackupScheduleRules

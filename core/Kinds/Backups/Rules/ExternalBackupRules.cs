@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 
-namespace GitOpsKafka.Platform.Kinds.Backups.Rules;
+namespace GitOpsKafka.Core.Kinds.Backups.Rules;
 
 /// <summary>KB-16 and KR-07: reports the writes that an external cluster does not allow.</summary>
 internal static class ExternalBackupRules

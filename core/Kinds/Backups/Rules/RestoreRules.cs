@@ -1,12 +1,7 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Clusters;
 
-namespace GitOpsKafka.Platform.Kinds.Backups.Rules;
+namespace GitOpsKafka.Core.Kinds.Backups.Rules;
 
 /// <summary>KR-01 to KR-06: validates what a KafkaRestore restores, and that it does not change.</summary>
 internal static class RestoreRules

@@ -1,12 +1,7 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
 
-namespace GitOpsKafka.Platform.Kinds.Backups.Status;
+namespace GitOpsKafka.Core.Kinds.Backups.Status;
 
 /// <summary>
 /// Keeps the last <see cref="BackupObjects"/> of one live resource, so that a poll renders and compares them only

@@ -1,15 +1,8 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
 
-namespace GitOpsKafka.Platform.Kinds.Backups.Status;
+namespace GitOpsKafka.Core.Kinds.Backups.Status;
 
 /// <summary>Computes the status of a KafkaBackup and its audit events from the report of its first pod. Pure.</summary>
 public static class BackupStatus

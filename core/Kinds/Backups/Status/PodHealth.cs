@@ -1,10 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Backups.Status;
+namespace GitOpsKafka.Core.Kinds.Backups.Status;
 
 /// <summary>Determines the health of a backup or a restore until its pods run without a fault. Pure.</summary>
 internal static class PodHealth

@@ -1,13 +1,7 @@
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Backups.Status;
+namespace GitOpsKafka.Core.Kinds.Backups.Status;
 
 /// <summary>Computes the status of a KafkaRestore and its audit events from the report of its pod. Pure.</summary>
 public static class RestoreStatus

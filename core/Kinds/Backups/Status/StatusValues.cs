@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Platform.Kinds.Backups.Status;
+namespace GitOpsKafka.Core.Kinds.Backups.Status;
 
 /// <summary>Converts the values in a pod's report to those in a status. Pure.</summary>
 internal static class StatusValues

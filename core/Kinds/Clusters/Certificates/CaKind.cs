@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+namespace GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
 /// <summary>
 /// The two CAs of a cluster. Clients trust the cluster CA, and nodes trust the clients CA to authenticate clients.

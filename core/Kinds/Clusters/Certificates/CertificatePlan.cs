@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+namespace GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
 /// <summary>The next step for the certificates of a cluster. Planning is pure, so equal input produces an equal plan.
 /// The caller plans again from the live Secrets after each step, so the process may crash at any point. <para>A CA

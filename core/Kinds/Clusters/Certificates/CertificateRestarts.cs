@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+namespace GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
 /// <summary>
 /// Determines which nodes must restart because of their certificates. With <c>internalTls</c>, a node connects to the

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Certificates;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+namespace GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
 /// <summary>
 /// A snapshot of a cluster's certificates, both in its Secrets and as its nodes serve them. Immutable.

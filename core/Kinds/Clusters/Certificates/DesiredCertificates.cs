@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Certificates;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+namespace GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
 /// <summary>The desired certificates of a cluster. Immutable.</summary>
 /// <param name="Cluster">The name of the KafkaCluster.</param>

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Certificates;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+namespace GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
 /// <summary>The live node certificates of one StatefulSet, as read from their Secret. Immutable.</summary>
 public sealed record LiveLeafCertificates

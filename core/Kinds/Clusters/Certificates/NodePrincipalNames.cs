@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+namespace GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
 /// <summary>Recognizes the common names that the internal ports map to a node. Pure.</summary>
 internal static partial class NodePrincipalNames

@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+namespace GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
 /// <summary>
 /// The truststore of the internal ports of one group. It has the cluster CAs without the CAs above them, because a

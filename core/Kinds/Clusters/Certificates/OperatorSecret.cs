@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Credentials;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Credentials;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+namespace GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
 /// <summary>Reads the Secret with which GitOpsKafka connects to a cluster that uses internal TLS. Pure.</summary>
 public static class OperatorSecret

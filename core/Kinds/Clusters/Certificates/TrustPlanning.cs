@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+namespace GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
 /// <summary>Determines the trusted certificates for one CA of a cluster. Pure.</summary>
 internal static class TrustPlanning

@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Growth;
+namespace GitOpsKafka.Core.Kinds.Clusters.Growth;
 
 /// <summary>When the first volume of a cluster will be full. Immutable.</summary>
 public sealed record DiskForecast

@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Growth;
+namespace GitOpsKafka.Core.Kinds.Clusters.Growth;
 
 /// <summary>The usage of one volume of a broker during the last hour. Immutable.</summary>
 public sealed record DiskTrend(string Pod, int Volume)

@@ -1,8 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Growth;
+namespace GitOpsKafka.Core.Kinds.Clusters.Growth;
 
 /// <summary>Configures the automatic expansion of one volume. Immutable.</summary>
 public sealed record GrowthPolicy

@@ -1,14 +1,9 @@
-using System.Collections.Immutable;
 using System.ComponentModel;
-using GitOpsKafka.Platform.Kinds.Clusters.Healing;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters.Healing;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Growth;
+namespace GitOpsKafka.Core.Kinds.Clusters.Growth;
 
 /// <summary>The request to expand PVCs. Immutable.</summary>
 public sealed record GrowthRequest

@@ -1,9 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Growth;
+namespace GitOpsKafka.Core.Kinds.Clusters.Growth;
 
 /// <summary>
 /// A volume whose log directory is offline. Kafka reports a full disk like a broken one, so such a volume grows only

@@ -1,16 +1,11 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
+using GitOpsKafka.Core.Kinds.Clusters.Scaling;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
+namespace GitOpsKafka.Core.Kinds.Clusters.Healing;
 
 /// <summary>Chooses the next action of self-healing for a cluster that has failed nodes. Pure.</summary>
 /// <param name="failures">The failed nodes, with the controllers first.</param>

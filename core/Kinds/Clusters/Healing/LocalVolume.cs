@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
+namespace GitOpsKafka.Core.Kinds.Clusters.Healing;
 
 /// <summary>The one machine from which a PersistentVolume can be reached. Immutable.</summary>
 /// <param name="Label">The label of the Node that the volume requires; null if it requires the Node's name.</param>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
+namespace GitOpsKafka.Core.Kinds.Clusters.Healing;
 
 /// <summary>A node that is down or has a failed disk. Immutable.</summary>
 /// <param name="Machine">The machine of its local volumes or of its pod; null if it has none.</param>

@@ -1,11 +1,9 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Scaling;
+using GitOpsKafka.Core.Kinds.Clusters.Volumes;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
+namespace GitOpsKafka.Core.Kinds.Clusters.Healing;
 
 /// <summary>A broker or controller that must exist, with its pod and its PVCs. Immutable.</summary>
 /// <param name="Name">The name of the pod.</param>

@@ -1,11 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Kinds.Clusters.Volumes;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
+namespace GitOpsKafka.Core.Kinds.Clusters.Healing;
 
 /// <summary>
 /// The pod and the PVCs that a replacement deletes. They are recorded first, because their successors have the same

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
+namespace GitOpsKafka.Core.Kinds.Clusters.Healing;
 
 /// <summary>The request to give a node new, empty volumes. Immutable.</summary>
 public sealed record ReplacementRequest

@@ -1,15 +1,9 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Kinds.Clusters.Quorums;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
+using GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
+namespace GitOpsKafka.Core.Kinds.Clusters.Healing;
 
 /// <summary>The checks of <see cref="NodeShutdown"/> for a node that gives up its volumes. Pure.</summary>
 public static class ReplacementSafety

@@ -1,7 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
+namespace GitOpsKafka.Core.Kinds.Clusters.Healing;
 
 /// <summary>Converts the node affinity of a PersistentVolume to label selectors for Nodes. Pure.</summary>
 public static class VolumeAffinity

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
 /// <summary>
 /// Parses CIDR notation as Kubernetes does in a NetworkPolicy, such as <c>10.0.0.0/8</c> or <c>2001:db8::/32</c>. Pure.

@@ -1,9 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Globalization;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
 /// <summary>Configures how clients outside the Kubernetes cluster reach a listener. Immutable.</summary>
 public sealed record ExternalAccess

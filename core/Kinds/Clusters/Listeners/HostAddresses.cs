@@ -1,10 +1,9 @@
 using System.ComponentModel;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Topology;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
 /// <summary>
 /// The addresses of the Kubernetes node that runs one broker. Only the worker may read Nodes, but every process that

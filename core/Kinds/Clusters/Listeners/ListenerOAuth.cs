@@ -1,8 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
 /// <summary>Configures how the brokers validate the access tokens of a listener (KIP-768). Immutable.</summary>
 public sealed record ListenerOAuth

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
 /// <summary>Specifies how a listener is exposed.</summary>
 public enum ListenerType

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
 /// <summary>
 /// The address types of a Kubernetes node. Source: https://kubernetes.io/docs/reference/node/node-status/#addresses.

@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
 /// <summary>A scheduled broker pod that waits for its load balancers to get an address. Immutable.</summary>
 /// <param name="Services">The names of the load balancer Services, separated by commas.</param>

@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters.Quorums;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Migration;
+namespace GitOpsKafka.Core.Kinds.Clusters.Migration;
 
 /// <summary>Blocks the changes between ZooKeeper and KRaft that a migration cannot make safely. Pure.</summary>
 internal static class MigrationGuard

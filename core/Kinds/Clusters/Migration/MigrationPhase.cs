@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Clusters.Migration;
+namespace GitOpsKafka.Core.Kinds.Clusters.Migration;
 
 /// <summary>
 /// The phases of a migration from ZooKeeper to KRaft. The names are stored in annotations, so they must not change.

@@ -1,13 +1,9 @@
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Topology;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Migration;
+namespace GitOpsKafka.Core.Kinds.Clusters.Migration;
 
 /// <summary>
 /// Plans a migration from ZooKeeper to KRaft as two changes. The first ends in dual-write mode, where a revert still

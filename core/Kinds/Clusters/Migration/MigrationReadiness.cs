@@ -1,11 +1,8 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using static GitOpsKafka.Platform.Kinds.Clusters.Migration.MigrationPhase;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
+using static GitOpsKafka.Core.Kinds.Clusters.Migration.MigrationPhase;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Migration;
+namespace GitOpsKafka.Core.Kinds.Clusters.Migration;
 
 /// <summary>
 /// Decides whether a phase of a migration is complete. The nodes already run with the configuration of that phase.

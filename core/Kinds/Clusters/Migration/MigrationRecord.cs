@@ -1,8 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
-using static GitOpsKafka.Platform.Kinds.Clusters.Migration.MigrationPhase;
+using static GitOpsKafka.Core.Kinds.Clusters.Migration.MigrationPhase;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Migration;
+namespace GitOpsKafka.Core.Kinds.Clusters.Migration;
 
 /// <summary>
 /// The state of a migration from ZooKeeper to KRaft. It is an annotation on the ConfigMaps and the StatefulSets of the

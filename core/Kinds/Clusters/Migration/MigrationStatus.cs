@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Migration;
+namespace GitOpsKafka.Core.Kinds.Clusters.Migration;
 
 /// <summary>The progress of a migration from ZooKeeper to KRaft, or of its rollback. Immutable.</summary>
 public sealed record MigrationStatus

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Rules;
-using static GitOpsKafka.Platform.Kinds.Clusters.Migration.MigrationPhase;
+using static GitOpsKafka.Core.Kinds.Clusters.Migration.MigrationPhase;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Migration;
+namespace GitOpsKafka.Core.Kinds.Clusters.Migration;
 
 /// <summary>Lists what remains of a migration or of its rollback, for plans and the audit log. Pure.</summary>
 internal static class MigrationText

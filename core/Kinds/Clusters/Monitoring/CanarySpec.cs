@@ -1,8 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+namespace GitOpsKafka.Core.Kinds.Clusters.Monitoring;
 
 /// <summary>
 /// The canary as a manifest describes it. <see cref="CanarySettings"/> has the parsed values. Immutable.

@@ -1,12 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+namespace GitOpsKafka.Core.Kinds.Clusters.Monitoring;
 
 /// <summary>
 /// Derives from the live objects when a change began, so that a worker that resumes the change finds the same time.

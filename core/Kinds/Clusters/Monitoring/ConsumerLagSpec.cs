@@ -1,9 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+namespace GitOpsKafka.Core.Kinds.Clusters.Monitoring;
 
 /// <summary>
 /// The polling of consumer lag as a manifest describes it. <see cref="Lag.LagSettings"/> has the parsed values.

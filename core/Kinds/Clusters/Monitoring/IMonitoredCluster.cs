@@ -1,10 +1,7 @@
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Sla;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+namespace GitOpsKafka.Core.Kinds.Clusters.Monitoring;
 
 /// <summary>A resource that describes a Kafka cluster, whether or not GitOpsKafka runs that cluster.</summary>
 public interface IMonitoredCluster

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+namespace GitOpsKafka.Core.Kinds.Clusters.Monitoring;
 
 /// <summary>Reads the live resources of all kinds that describe a Kafka cluster. Pure and thread-safe.</summary>
 public static class MonitoredClusters

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+namespace GitOpsKafka.Core.Kinds.Clusters.Monitoring;
 
 /// <summary>The allowed range of a duration in <c>spec.monitoring</c>. Immutable.</summary>
 /// <param name="Min">The lowest allowed value, inclusive.</param>

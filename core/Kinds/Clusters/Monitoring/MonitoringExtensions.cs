@@ -1,10 +1,8 @@
-using System.Globalization;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Lag;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Lag;
+using GitOpsKafka.Core.Sla;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+namespace GitOpsKafka.Core.Kinds.Clusters.Monitoring;
 
 /// <summary>
 /// Reads <c>spec.monitoring</c> with its defaults. No method fails on a value that the rules reject. Pure.

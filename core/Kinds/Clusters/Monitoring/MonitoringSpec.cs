@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+namespace GitOpsKafka.Core.Kinds.Clusters.Monitoring;
 
 /// <summary>Configures what the worker measures in a cluster. No generated object depends on it. Immutable.</summary>
 public sealed record MonitoringSpec

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
 /// <summary>A node of a cluster that has a pod. Immutable.</summary>
 /// <param name="NodeId">The Kafka node id.</param>

@@ -1,8 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
 /// <summary>The status of one broker, controller or ZooKeeper server. Immutable.</summary>
 public sealed record NodeStatus

@@ -1,7 +1,6 @@
 using System.ComponentModel;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters;
+namespace GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
 /// <summary>
 /// Configures the servers of a ZooKeeper ensemble, which can store the cluster metadata in Kafka versions before 4.0.

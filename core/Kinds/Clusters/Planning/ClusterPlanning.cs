@@ -1,19 +1,16 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Healing;
-using GitOpsKafka.Platform.Kinds.Clusters.Migration;
-using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Replication;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
-using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Healing;
+using GitOpsKafka.Core.Kinds.Clusters.Migration;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Quorums;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Replication;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Kinds.Clusters.Scaling;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
+using GitOpsKafka.Core.Kinds.Clusters.Topology;
+using GitOpsKafka.Core.Kinds.Clusters.Volumes;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
+namespace GitOpsKafka.Core.Kinds.Clusters.Planning;
 
 /// <summary>
 /// Plans one cluster: the KafkaCluster resource, its generated objects, the nodes that run an outdated configuration,

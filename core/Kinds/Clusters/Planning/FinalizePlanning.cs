@@ -1,14 +1,8 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
+namespace GitOpsKafka.Core.Kinds.Clusters.Planning;
 
 /// <summary>
 /// Plans the finalization of an upgrade. It is a separate change, planned when no other work remains and all nodes run

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
+namespace GitOpsKafka.Core.Kinds.Clusters.Planning;
 
 /// <summary>The current and the desired size of a node's PVC. Immutable.</summary>
 /// <param name="StorageClass">Null if the volume has no storage class.</param>

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
+namespace GitOpsKafka.Core.Kinds.Clusters.Planning;
 
 /// <summary>A dynamic change of one setting on running brokers. Immutable.</summary>
 /// <param name="Broker">The broker id; null for all brokers.</param>

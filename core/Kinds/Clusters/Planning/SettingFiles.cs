@@ -1,14 +1,11 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Quorums;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Topology;
+using GitOpsKafka.Core.Rendering;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
+namespace GitOpsKafka.Core.Kinds.Clusters.Planning;
 
 /// <summary>
 /// Compares the dynamic settings in the live <c>server.properties</c> files with the desired ones. A node reads its

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
+namespace GitOpsKafka.Core.Kinds.Clusters.Planning;
 
 /// <summary>The stages in the deletion of a cluster. The member names appear in progress events.</summary>
 public enum TeardownStage

@@ -1,11 +1,8 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters.Migration;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Migration;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Volumes;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+namespace GitOpsKafka.Core.Kinds.Clusters.Quorums;
 
 /// <summary>
 /// Plans the move of the quorum from <see cref="CombinedNodes"/> to dedicated controllers, and its rollback. Each method

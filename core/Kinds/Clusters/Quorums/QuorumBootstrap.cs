@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+namespace GitOpsKafka.Core.Kinds.Clusters.Quorums;
 
 /// <summary>
 /// Decides whether brokers must restart to learn of new controllers. A voter knows the other voters from the log, but a

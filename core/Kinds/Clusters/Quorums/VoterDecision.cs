@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+namespace GitOpsKafka.Core.Kinds.Clusters.Quorums;
 
 /// <summary>
 /// Decides which voter to add or remove next. Voters change one at a time, and only while a majority of the resulting

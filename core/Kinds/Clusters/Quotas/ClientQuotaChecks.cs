@@ -1,9 +1,6 @@
 using System.Net;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Quotas;
+namespace GitOpsKafka.Core.Kinds.Clusters.Quotas;
 
 /// <summary>Checks of <c>spec.quotas</c>. Source: Kafka's <c>ClientQuotaControlManager</c>.</summary>
 public static class ClientQuotaChecks

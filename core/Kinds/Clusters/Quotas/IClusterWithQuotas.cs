@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Quotas;
+namespace GitOpsKafka.Core.Kinds.Clusters.Quotas;
 
 /// <summary>A cluster resource that has <c>spec.quotas</c>.</summary>
 public interface IClusterWithQuotas : IMonitoredCluster

@@ -1,7 +1,6 @@
 using System.ComponentModel;
-using GitOpsKafka.Contracts;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Quotas;
+namespace GitOpsKafka.Core.Kinds.Clusters.Quotas;
 
 /// <summary>One entry of <see cref="ManagedQuotas"/>. Immutable.</summary>
 public sealed record ManagedQuota

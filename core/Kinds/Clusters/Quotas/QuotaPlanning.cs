@@ -1,14 +1,6 @@
-using System.Globalization;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Quotas;
+namespace GitOpsKafka.Core.Kinds.Clusters.Quotas;
 
 /// <summary>Compares <c>spec.quotas</c> with <see cref="ManagedQuotas"/> and, if observed, Kafka. Pure.</summary>
 public static class QuotaPlanning

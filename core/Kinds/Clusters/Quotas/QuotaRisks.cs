@@ -1,7 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Quotas;
+namespace GitOpsKafka.Core.Kinds.Clusters.Quotas;
 
 /// <summary>Rates changes of quotas. Pure.</summary>
 internal static class QuotaRisks

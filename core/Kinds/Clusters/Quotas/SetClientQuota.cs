@@ -1,8 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Servers;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Quotas;
+namespace GitOpsKafka.Core.Kinds.Clusters.Quotas;
 
 /// <summary>Replaces all limits of one entry of <c>spec.quotas</c>, or removes them. Immutable.</summary>
 /// <param name="Actual">The limits in Kafka; null if they are unknown.</param>

@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>The paths of a node's certificates, whose Secret is mounted read-only.</summary>
 internal static class CertificatePaths

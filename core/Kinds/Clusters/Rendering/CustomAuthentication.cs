@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>Reads the settings of a listener with the authentication type <c>custom</c>. Pure.</summary>
 public static partial class CustomAuthentication

@@ -1,8 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using static GitOpsKafka.Platform.Kinds.Clusters.Security.SecurityPhase;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
+using static GitOpsKafka.Core.Kinds.Clusters.Security.SecurityPhase;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>
 /// A listener for the traffic between nodes. Kafka cannot change the protocol of a listener that is in use, so a

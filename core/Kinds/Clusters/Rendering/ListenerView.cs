@@ -1,8 +1,6 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>A listener with its names in Kafka and Kubernetes. Immutable.</summary>
 internal sealed record ListenerView(ClusterIdentity Identity, Listener Spec)

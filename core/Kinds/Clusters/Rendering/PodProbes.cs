@@ -1,6 +1,6 @@
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>
 /// The startup, readiness and liveness probes of a node. Kafka nodes are probed on a port that Kafka opens after it has

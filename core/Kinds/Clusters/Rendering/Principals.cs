@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>
 /// The principals that Kafka's authorizer sees. Source: https://kafka.apache.org/documentation/#security_authz_ssl.

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>
 /// A reference to a config provider in the settings of a custom listener. Kafka keeps a reference that it cannot

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>
 /// The part of the start script that keeps a new node from fetching the metadata log until the quorum has committed its

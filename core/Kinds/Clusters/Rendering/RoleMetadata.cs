@@ -1,11 +1,9 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Migration;
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
-using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Migration;
+using GitOpsKafka.Core.Kinds.Clusters.Topology;
+using GitOpsKafka.Core.Kinds.Clusters.Volumes;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>Renders the metadata of a role's objects, from which the <see cref="ClusterLayout"/> is derived.</summary>
 internal static class RoleMetadata

@@ -1,8 +1,7 @@
-using System.Text;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rendering;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>
 /// Renders the <c>server.properties</c> of one role. The placeholders <c>@NODE_ID@</c>, <c>@POD@</c>, <c>@RACK@</c> and

@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Rendering;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>
 /// Renders the ServiceAccount of the nodes. It has no permissions, and separates the nodes from other pods in the

@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Quorums;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>The start script of a Kafka node. It is the same for all nodes of a role.</summary>
 internal static class StartScript

@@ -1,10 +1,8 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Kinds.Clusters.Rules;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters.Rules.Sizing;
+using GitOpsKafka.Core.Rendering;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>Translates <c>spec.tieredStorage</c> into broker settings. Pure.</summary>
 internal static class TieredStorageSettings

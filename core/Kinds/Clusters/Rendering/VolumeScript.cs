@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
+using GitOpsKafka.Core.Kinds.Clusters.Volumes;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>
 /// The part of the start script that adapts a node to the volumes that its pod mounts. It changes nothing while those
@@ -11,7 +11,7 @@ internal static class VolumeScript
     public const string Text =
         ReportFailedVolume + Helpers + MoveFolder + MoveMetadataLog + FindNewPartitions + ChooseDirectories;
 
-    /// <summary>Leaves a <see cref="Platform.Status.VolumeReport"/> for the errors of a failed disk, and not for others.</summary>
+    /// <summary>Leaves a <see cref="VolumeReport"/> for the errors of a failed disk, and not for others.</summary>
     private const string ReportFailedVolume = """
         for volume in /var/lib/kafka/data-*; do
           case $(LC_ALL=C touch "$volume/.writable" 2>&1) in

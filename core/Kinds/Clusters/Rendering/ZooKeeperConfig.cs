@@ -1,6 +1,6 @@
-using System.Collections.Immutable;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>
 /// Renders <c>zoo.cfg</c>, which is the same for all servers of an ensemble. Source:

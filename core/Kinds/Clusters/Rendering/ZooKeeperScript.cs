@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
 /// <summary>The start script of a ZooKeeper server. It is the same for all servers.</summary>
 internal static class ZooKeeperScript

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Clusters.Replication;
+namespace GitOpsKafka.Core.Kinds.Clusters.Replication;
 
 /// <summary>The replication that the spec of a cluster requires of one internal topic. Immutable.</summary>
 /// <param name="Factor">The number of replicas, which is at most the number of brokers.</param>

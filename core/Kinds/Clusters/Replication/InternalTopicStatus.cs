@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Replication;
+namespace GitOpsKafka.Core.Kinds.Clusters.Replication;
 
 /// <summary>The replication of a topic that Kafka creates for itself. Immutable.</summary>
 public sealed record InternalTopicStatus

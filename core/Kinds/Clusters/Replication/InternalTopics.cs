@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Replication;
+namespace GitOpsKafka.Core.Kinds.Clusters.Replication;
 
 /// <summary>
 /// Compares Kafka's own topics with their settings. Kafka reads those settings only when it creates a topic, so a

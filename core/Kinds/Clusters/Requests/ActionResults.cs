@@ -1,9 +1,6 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
+namespace GitOpsKafka.Core.Kinds.Clusters.Requests;
 
 /// <summary>Copies the results of automatic actions from their records to the status of a cluster. Pure.</summary>
 public static class ActionResults

@@ -1,10 +1,6 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
+namespace GitOpsKafka.Core.Kinds.Clusters.Requests;
 
 /// <summary>The next action that an automatic feature has found. Immutable.</summary>
 /// <param name="Request">One of the types of <see cref="ClusterRequest"/>.</param>

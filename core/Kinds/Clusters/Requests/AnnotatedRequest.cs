@@ -1,12 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
+namespace GitOpsKafka.Core.Kinds.Clusters.Requests;
 
 /// <summary>An annotation of a cluster that has a valid <see cref="ClusterRequest"/>. Immutable.</summary>
 /// <param name="WrittenAt">The last write of the annotation's field manager; null if it is unknown.</param>

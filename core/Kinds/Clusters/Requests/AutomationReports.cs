@@ -1,9 +1,8 @@
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters.Growth;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Kinds.Clusters.Growth;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
+namespace GitOpsKafka.Core.Kinds.Clusters.Requests;
 
 /// <summary>Updates the <see cref="AutomationStatus"/> of a cluster. Pure.</summary>
 public static class AutomationReports

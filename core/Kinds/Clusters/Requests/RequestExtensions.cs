@@ -1,10 +1,7 @@
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
+namespace GitOpsKafka.Core.Kinds.Clusters.Requests;
 
 /// <summary>Reads the records of a <see cref="ClusterRequest"/>. Pure.</summary>
 public static class RequestExtensions

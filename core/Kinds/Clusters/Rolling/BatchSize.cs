@@ -1,7 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
 /// <summary>
 /// The number of brokers that can restart concurrently, from <c>spec.rolling.maxUnavailable</c>. Immutable.

@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Gating;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
 /// <summary>Reads the inputs of the <see cref="EffectGate"/> that only a KafkaCluster has. Pure.</summary>
 public static class ClusterGateFacts

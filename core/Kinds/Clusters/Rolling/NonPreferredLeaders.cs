@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
 /// <summary>
 /// The partitions whose leader is not their preferred replica. Each restart moves leadership away from a broker, so the

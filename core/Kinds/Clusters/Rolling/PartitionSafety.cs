@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
 /// <summary>Decides whether the partitions stay available if one or more brokers restart. Pure.</summary>
 internal static class PartitionSafety

@@ -1,9 +1,4 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
 /// <summary>
 /// A pod that differs from its desired template only in its CPU, so that Kubernetes can resize it in place. Immutable.

@@ -1,11 +1,9 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
 /// <summary>Decides which nodes restart next. Pure.</summary>
 public static class RollingRestartDecision

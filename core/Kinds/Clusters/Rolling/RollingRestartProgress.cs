@@ -1,6 +1,6 @@
-using System.Collections.Immutable;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
 /// <summary>
 /// The progress of a rolling restart. It is derived only from the nodes, so a worker that resumes the restart continues

@@ -1,6 +1,4 @@
-using System.Globalization;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
 /// <summary>Evaluates <c>spec.rolling.windows</c>, which restricts when ready nodes can restart. Pure.</summary>
 public static class RollingRestartWindows

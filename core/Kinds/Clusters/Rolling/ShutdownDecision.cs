@@ -1,7 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Gating;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
 /// <summary>
 /// Decides whether given pods may be deleted now. The class determines what a user can delay. The safety checks

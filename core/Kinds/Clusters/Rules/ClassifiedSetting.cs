@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules;
 
 /// <summary>One setting of a cluster, classified for the cluster's Kafka version. Immutable.</summary>
 /// <param name="Definition">Kafka's definition of the setting, if this version has it.</param>

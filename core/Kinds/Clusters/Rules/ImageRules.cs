@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Core.Rules.General;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules;
 
 /// <summary>KC-025 and KC-122: the image of a cluster.</summary>
 internal static class ImageRules

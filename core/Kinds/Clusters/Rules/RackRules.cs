@@ -1,10 +1,8 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.General;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Rules.General;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules;
 
 /// <summary>
 /// KC-060 to KC-063: the rack label, and problems that prevent replicas from being spread across racks.

@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules;
 
 /// <summary>KC-055, KC-056 and KC-069: configurations and changes that are valid but risky.</summary>
 internal static class RiskRules

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules;
 
 /// <summary>
 /// KC-050 to KC-054 validate each setting separately. A setting violates at most one of them: the first that applies.
@@ -106,7 +105,7 @@ internal static class SettingRules
             "Anyone who can read the manifest, the audit log or the node configuration would see the secret.",
             (cluster, _) => Classify(cluster).Select(FindSecret).OfType<Finding>()
         ),
-        .. GitOpsKafka.Platform.Kinds.Clusters.Rules.Startup.StartupRules.All,
+        .. Core.Kinds.Clusters.Rules.Startup.StartupRules.All,
     ];
 
     private static IEnumerable<ClassifiedSetting> FindSettings(KafkaCluster cluster, SettingClass settingClass) =>

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules;
 
 /// <summary>KC-138: the order in which clusters are upgraded.</summary>
 internal static class UpgradeWaveRules

@@ -1,20 +1,14 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Kinds.Clusters.Healing;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Kinds.Clusters.Healing;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
+using GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
+using GitOpsKafka.Core.Kinds.Clusters.Topology;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+namespace GitOpsKafka.Core.Kinds.Clusters.Scaling;
 
 /// <summary>Decides whether the load of a cluster needs a rebalance, and whether one may start. Pure.</summary>
 public static class AutoRebalance

@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Topology;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+namespace GitOpsKafka.Core.Kinds.Clusters.Scaling;
 
 /// <summary>Finds the PVCs that removed brokers leave behind. Pure.</summary>
 public static class BrokerPvcs

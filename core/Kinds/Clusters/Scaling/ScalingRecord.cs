@@ -1,7 +1,6 @@
 using System.ComponentModel;
-using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+namespace GitOpsKafka.Core.Kinds.Clusters.Scaling;
 
 /// <summary>The record of a <see cref="BrokerScaling"/> in the status. Immutable.</summary>
 public sealed record ScalingRecord

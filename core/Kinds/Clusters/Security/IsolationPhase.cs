@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
+namespace GitOpsKafka.Core.Kinds.Clusters.Security;
 
 /// <summary>How well the names of the nodes and the operator are protected from an OAuth token.</summary>
 public enum IsolationPhase

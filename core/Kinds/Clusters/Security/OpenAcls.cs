@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
+namespace GitOpsKafka.Core.Kinds.Clusters.Security;
 
 /// <summary>
 /// The temporary ACLs that allow everyone everything while a cluster gets its authorizer. The setting

@@ -1,13 +1,9 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Migration;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
-using static GitOpsKafka.Platform.Kinds.Clusters.Security.SecurityPhase;
+using GitOpsKafka.Core.Kinds.Clusters.Migration;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using static GitOpsKafka.Core.Kinds.Clusters.Security.SecurityPhase;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
+namespace GitOpsKafka.Core.Kinds.Clusters.Security;
 
 /// <summary>A change of <c>internalTls</c> or <c>authorization</c> on a running KRaft cluster. Immutable.</summary>
 /// <param name="Record">The current phase, which the live resource may not have yet.</param>

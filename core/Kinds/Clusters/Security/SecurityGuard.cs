@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
+namespace GitOpsKafka.Core.Kinds.Clusters.Security;
 
 /// <summary>Blocks the changes of <c>internalTls</c> that no <see cref="SecurityConversion"/> can make safely. Pure.</summary>
 internal static class SecurityGuard

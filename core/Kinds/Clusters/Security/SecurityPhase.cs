@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
+namespace GitOpsKafka.Core.Kinds.Clusters.Security;
 
 /// <summary>
 /// The configurations between a plaintext cluster and one that enforces ACLs, in order. Nodes of adjacent phases work

@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
-using GitOpsKafka.Platform.Resources;
-using static GitOpsKafka.Platform.Kinds.Clusters.Security.SecurityPhase;
+using GitOpsKafka.Core.Kinds.Clusters.Topology;
+using static GitOpsKafka.Core.Kinds.Clusters.Security.SecurityPhase;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
+namespace GitOpsKafka.Core.Kinds.Clusters.Security;
 
 /// <summary>Determines the <see cref="SecurityPhase"/> of a cluster. Pure.</summary>
 public static class SecurityPhases

@@ -1,8 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters.Topology;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Topology;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
+namespace GitOpsKafka.Core.Kinds.Clusters.Security;
 
 /// <summary>
 /// The state of a change of <c>internalTls</c> or <c>authorization</c>. It is an annotation on the KafkaCluster, so that

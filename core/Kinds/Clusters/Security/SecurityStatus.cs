@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
+namespace GitOpsKafka.Core.Kinds.Clusters.Security;
 
 /// <summary>The progress of a change of <c>internalTls</c> or <c>authorization</c>. Immutable.</summary>
 public sealed record SecurityStatus

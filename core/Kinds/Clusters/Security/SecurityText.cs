@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Rules;
-using static GitOpsKafka.Platform.Kinds.Clusters.Security.SecurityPhase;
+using static GitOpsKafka.Core.Kinds.Clusters.Security.SecurityPhase;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
+namespace GitOpsKafka.Core.Kinds.Clusters.Security;
 
 /// <summary>Lists what remains of a <see cref="SecurityConversion"/>, for plans and the audit log. Pure.</summary>
 internal static class SecurityText

@@ -1,7 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Status;
+namespace GitOpsKafka.Core.Kinds.Clusters.Status;
 
 /// <summary>
 /// Determines the inter-broker protocol version of a ZooKeeper-based cluster whose status does not record one yet. The

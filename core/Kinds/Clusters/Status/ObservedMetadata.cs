@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Replication;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Replication;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Status;
+namespace GitOpsKafka.Core.Kinds.Clusters.Status;
 
 /// <summary>The metadata state that a cluster reports, for use in its status. Null means unknown. Immutable.</summary>
 /// <param name="Version">The metadata version, such as <c>4.2-IV1</c>.</param>

@@ -1,7 +1,7 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Status;
+namespace GitOpsKafka.Core.Kinds.Clusters.Status;
 
 /// <summary>
 /// Determines the Kafka version that a pod runs. Kafka's protocol does not carry a version number, but the highest

@@ -1,10 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Status;
+namespace GitOpsKafka.Core.Kinds.Clusters.Status;
 
 /// <summary>
 /// Determines the pending work for a cluster that is not managed by Git, while no worker is applying a change. Users

@@ -1,12 +1,10 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.Kinds.Clusters.Migration;
-using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Migration;
+using GitOpsKafka.Core.Kinds.Clusters.Quorums;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
+using GitOpsKafka.Core.Kinds.Clusters.Volumes;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Topology;
+namespace GitOpsKafka.Core.Kinds.Clusters.Topology;
 
 /// <summary>
 /// The parts of a cluster that its spec no longer has, but that may still hold data. They are rendered like the other

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using System.Globalization;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Topology;
+namespace GitOpsKafka.Core.Kinds.Clusters.Topology;
 
 /// <summary>Reads and writes IDs and ordinals in annotations, such as <c>2,3</c>. Pure.</summary>
 public static class NumberList

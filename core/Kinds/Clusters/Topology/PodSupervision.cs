@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Topology;
+namespace GitOpsKafka.Core.Kinds.Clusters.Topology;
 
 /// <summary>
 /// The work of the StatefulSet controller that the worker must do instead: for <see cref="DetachedPods"/>, and while

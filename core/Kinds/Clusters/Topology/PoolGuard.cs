@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Scaling;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Topology;
+namespace GitOpsKafka.Core.Kinds.Clusters.Topology;
 
 /// <summary>
 /// Blocks a change after which two brokers could have the same ID. Unlike the rules, it knows the brokers that are

@@ -1,11 +1,7 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Volumes;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Topology;
+namespace GitOpsKafka.Core.Kinds.Clusters.Topology;
 
 /// <summary>
 /// Builds a pod and its PVCs from a live StatefulSet. Pure. Source:

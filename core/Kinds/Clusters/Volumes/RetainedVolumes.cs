@@ -1,10 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Volumes;
+namespace GitOpsKafka.Core.Kinds.Clusters.Volumes;
 
 /// <summary>
 /// Applies the reclaim policy of a cluster to its PersistentVolumes, because Kubernetes deletes the PVCs of a namespace

@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Volumes;
+namespace GitOpsKafka.Core.Kinds.Clusters.Volumes;
 
 /// <summary>What one broker must still move off its retiring volumes. Immutable.</summary>
 public sealed record VolumeDrain(int Broker, string Pod)

@@ -1,10 +1,7 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Volumes;
+namespace GitOpsKafka.Core.Kinds.Clusters.Volumes;
 
 /// <summary>Blocks the changes of storage that existing PVCs cannot follow. Pure.</summary>
 internal static class VolumeGuard

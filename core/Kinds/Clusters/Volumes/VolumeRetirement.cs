@@ -1,14 +1,11 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Scaling;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Volumes;
+namespace GitOpsKafka.Core.Kinds.Clusters.Volumes;
 
 /// <summary>Plans how the removed volumes of a cluster are emptied and released. Pure.</summary>
 public static class VolumeRetirement

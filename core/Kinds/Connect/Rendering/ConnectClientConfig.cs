@@ -1,8 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Users.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Users.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Connect.Rendering;
+namespace GitOpsKafka.Core.Kinds.Connect.Rendering;
 
 /// <summary>
 /// Determines how Connect workers connect and authenticate to their Kafka cluster. With a KafkaUser, the client

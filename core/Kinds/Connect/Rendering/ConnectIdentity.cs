@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rendering;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Connect.Rendering;
+namespace GitOpsKafka.Core.Kinds.Connect.Rendering;
 
 /// <summary>The names and labels that all objects of one KafkaConnect share. Immutable.</summary>
 internal sealed record ConnectIdentity(KafkaConnect Connect, string Uid, ConnectDependencies Dependencies)

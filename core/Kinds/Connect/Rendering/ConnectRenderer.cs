@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Rendering;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Kinds.Connect.Rendering;
+namespace GitOpsKafka.Core.Kinds.Connect.Rendering;
 
 /// <summary>Renders the Kubernetes objects of a KafkaConnect. Pure: equal input produces equal JSON.</summary>
 public static class ConnectRenderer

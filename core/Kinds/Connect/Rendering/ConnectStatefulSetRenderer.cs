@@ -1,11 +1,9 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Rendering;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Kinds.Connect.Rendering;
+namespace GitOpsKafka.Core.Kinds.Connect.Rendering;
 
 /// <summary>
 /// Renders the StatefulSet of Connect workers. The workers are stateless, but need stable names to reach each other.

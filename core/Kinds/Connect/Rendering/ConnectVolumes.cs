@@ -1,8 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Rendering;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Kinds.Connect.Rendering;
+namespace GitOpsKafka.Core.Kinds.Connect.Rendering;
 
 /// <summary>
 /// The volumes of Connect worker pods. They use the same paths as a Kafka node, plus Secrets and plugins under

@@ -1,9 +1,7 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Connections;
 
-namespace GitOpsKafka.Platform.Kinds.Connect.Rules;
+namespace GitOpsKafka.Core.Kinds.Connect.Rules;
 
 /// <summary>
 /// CN-05, CN-06 and CN-14: validates which Kafka cluster the Connect workers use and how they authenticate to it.

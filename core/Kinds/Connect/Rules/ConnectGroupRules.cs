@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rules;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters.Rules.Access;
 
-namespace GitOpsKafka.Platform.Kinds.Connect.Rules;
+namespace GitOpsKafka.Core.Kinds.Connect.Rules;
 
 /// <summary>CN-01, CN-02, CN-09 and TN-09: validates the group ID and the storage topics of a KafkaConnect.</summary>
 internal static class ConnectGroupRules

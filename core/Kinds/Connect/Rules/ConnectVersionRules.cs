@@ -1,9 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.General;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Rules.General;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Connect.Rules;
+namespace GitOpsKafka.Core.Kinds.Connect.Rules;
 
 /// <summary>CN-20 to CN-22: validates the Kafka version and the image of Connect workers.</summary>
 internal static class ConnectVersionRules

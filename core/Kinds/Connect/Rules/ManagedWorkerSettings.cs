@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Connect.Rules;
+namespace GitOpsKafka.Core.Kinds.Connect.Rules;
 
 /// <summary>
 /// The Connect worker configuration keys that GitOpsKafka sets itself or derives from spec fields. Thread-safe. Source:

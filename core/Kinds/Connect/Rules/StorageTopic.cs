@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Connect.Rules;
+namespace GitOpsKafka.Core.Kinds.Connect.Rules;
 
 /// <summary>An internal topic in which a group of Connect workers stores its state. Immutable.</summary>
 /// <param name="Field">The <c>spec</c> field that sets the topic name.</param>

@@ -1,11 +1,9 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Topics.Rules;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Topics.Rules;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Connect.Rules;
+namespace GitOpsKafka.Core.Kinds.Connect.Rules;
 
 /// <summary>CN-32: validates a KafkaTopic that declares a storage topic of a KafkaConnect.</summary>
 internal static class StorageTopicRules

@@ -1,9 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Connect.Rules;
+namespace GitOpsKafka.Core.Kinds.Connect.Rules;
 
 /// <summary>CN-03, CN-04, CN-10 and CN-11: validates the configuration of Connect workers.</summary>
 internal static class WorkerSettingRules

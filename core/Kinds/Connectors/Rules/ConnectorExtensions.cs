@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
+namespace GitOpsKafka.Core.Kinds.Connectors.Rules;
 
 /// <summary>
 /// Derives information about a connector from its manifest and from the KafkaConnect that runs it. Thread-safe.

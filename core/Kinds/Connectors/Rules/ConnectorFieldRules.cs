@@ -1,9 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.General;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Rules.General;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
+namespace GitOpsKafka.Core.Kinds.Connectors.Rules;
 
 /// <summary>CT-01, CT-02, CT-09, CT-11, CT-13 and CT-14: validates the spec fields of a KafkaConnector.</summary>
 internal static class ConnectorFieldRules

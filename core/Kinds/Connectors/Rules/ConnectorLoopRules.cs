@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Connect.Rules;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Connect.Rules;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
+namespace GitOpsKafka.Core.Kinds.Connectors.Rules;
 
 /// <summary>
 /// CT-10: warns about connectors that form a loop. A source and a sink on the same topic are a normal pipeline. They

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
+namespace GitOpsKafka.Core.Kinds.Connectors.Rules;
 
 /// <summary>CT-07: checks that the class of a connector is installed on the Connect workers.</summary>
 internal static class ConnectorPluginRules

@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
+namespace GitOpsKafka.Core.Kinds.Connectors.Rules;
 
 /// <summary>CT-15: the request in <c>spec.offsets</c>.</summary>
 internal static class OffsetRequestRules

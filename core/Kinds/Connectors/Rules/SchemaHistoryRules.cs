@@ -1,10 +1,9 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Topics.Rules;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Topics.Rules;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
+namespace GitOpsKafka.Core.Kinds.Connectors.Rules;
 
 /// <summary>CT-17 and CT-18: validates a KafkaTopic in which a connector stores its schema history or its offsets.</summary>
 internal static class SchemaHistoryRules

@@ -1,10 +1,8 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
+namespace GitOpsKafka.Core.Kinds.Connectors.Rules;
 
 /// <summary>CT-12 and CN-15: warns about config provider references that the Connect workers cannot resolve.</summary>
 internal static partial class SecretReferenceRules

@@ -1,10 +1,9 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Connect.Rules;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Connect.Rules;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
+namespace GitOpsKafka.Core.Kinds.Connectors.Rules;
 
 /// <summary>
 /// CT-03 and CT-06: validates which topics a sink reads and how it handles records that it cannot process.

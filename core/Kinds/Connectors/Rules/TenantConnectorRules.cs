@@ -1,10 +1,9 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Kinds.ExternalServices;
+using GitOpsKafka.Core.Rules.KafkaSettings;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
+namespace GitOpsKafka.Core.Kinds.Connectors.Rules;
 
 /// <summary>Checks the connectors of a tenant against the grant of their Connect cluster. Pure.</summary>
 internal static partial class TenantConnectorRules

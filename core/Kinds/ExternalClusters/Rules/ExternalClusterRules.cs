@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Servers;
-
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
+namespace GitOpsKafka.Core.Kinds.ExternalClusters.Rules;
 
 /// <summary>EK-01, EK-10, KT-40 and KU-32: validates an external cluster and its ownership.</summary>
 internal static class ExternalClusterRules

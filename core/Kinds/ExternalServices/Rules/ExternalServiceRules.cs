@@ -1,10 +1,7 @@
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Kinds.ExternalClusters.Rules;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalServices.Rules;
+namespace GitOpsKafka.Core.Kinds.ExternalServices.Rules;
 
 /// <summary>ES-01 to ES-03: validates an external service, and the Schemas and connectors on it.</summary>
 internal static class ExternalServiceRules

@@ -1,18 +1,13 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries.Rules;
-using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Kinds.Karapace.Rules;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Karapace.Registries.Rules;
+using GitOpsKafka.Core.Kinds.Karapace.Rendering;
+using GitOpsKafka.Core.Kinds.Karapace.Rules;
+using GitOpsKafka.Core.Kinds.Users;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace.Registries;
+namespace GitOpsKafka.Core.Kinds.Karapace.Registries;
 
 /// <summary>The definition of <see cref="SchemaRegistry"/>, a schema registry that runs Karapace.</summary>
 public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHeldKind

@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-
-namespace GitOpsKafka.Platform.Kinds.Karapace.Registries;
+namespace GitOpsKafka.Core.Kinds.Karapace.Registries;
 
 /// <summary>
 /// Parses the users of a schema registry from a Secret. Each line has a name, a colon, a password and optional

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Karapace.Registries;
+namespace GitOpsKafka.Core.Kinds.Karapace.Registries;
 
 /// <summary>
 /// An effect on a subject or its registry. The name of each case is stored in events, so it must not change. A closed

@@ -1,9 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Identity;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace.Registries;
+namespace GitOpsKafka.Core.Kinds.Karapace.Registries;
 
 /// <summary>A schema registry, in which clients look up the schema of a record by its ID. Immutable.</summary>
 [Description("A schema registry that stores its schemas in a Kafka topic.")]

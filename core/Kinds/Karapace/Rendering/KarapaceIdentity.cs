@@ -1,9 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Karapace.RestProxies;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+namespace GitOpsKafka.Core.Kinds.Karapace.Rendering;
 
 /// <summary>
 /// The names, labels and address that all objects of one schema registry or REST proxy share. Immutable.

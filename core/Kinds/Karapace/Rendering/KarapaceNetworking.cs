@@ -1,10 +1,9 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Karapace.RestProxies;
+using GitOpsKafka.Core.Rendering;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+namespace GitOpsKafka.Core.Kinds.Karapace.Rendering;
 
 /// <summary>
 /// Renders the Services and the Ingress through which internal and external clients reach a schema registry or REST

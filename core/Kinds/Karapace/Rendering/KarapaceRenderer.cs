@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+namespace GitOpsKafka.Core.Kinds.Karapace.Rendering;
 
 /// <summary>
 /// Renders the Kubernetes objects that run Karapace for a SchemaRegistry or RestProxy. Pure: equal input produces equal

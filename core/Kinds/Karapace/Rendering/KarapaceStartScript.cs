@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+namespace GitOpsKafka.Core.Kinds.Karapace.Rendering;
 
 /// <summary>
 /// The Python script that starts Karapace, using the interpreter in its image. It converts the

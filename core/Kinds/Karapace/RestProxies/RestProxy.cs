@@ -1,9 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
+namespace GitOpsKafka.Core.Kinds.Karapace.RestProxies;
 
 /// <summary>A REST proxy, which provides HTTP access to a Kafka cluster. Immutable.</summary>
 [Description("A REST proxy that lets clients produce and consume records over HTTP.")]

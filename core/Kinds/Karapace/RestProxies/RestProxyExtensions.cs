@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
+namespace GitOpsKafka.Core.Kinds.Karapace.RestProxies;
 
 /// <summary>Adds the members of this module to the generic types.</summary>
 public static class RestProxyExtensions

@@ -1,16 +1,11 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Karapace.RestProxies.Rules;
-using GitOpsKafka.Platform.Kinds.Karapace.Rules;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Karapace.RestProxies.Rules;
+using GitOpsKafka.Core.Kinds.Karapace.Rules;
+using GitOpsKafka.Core.Kinds.Users;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
+namespace GitOpsKafka.Core.Kinds.Karapace.RestProxies;
 
 /// <summary>The definition of <see cref="RestProxy"/>, a Kafka REST proxy that runs Karapace.</summary>
 public sealed class RestProxyKind : StatelessKindDefinition<RestProxy>

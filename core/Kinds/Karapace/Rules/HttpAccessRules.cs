@@ -1,10 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Karapace.Rendering;
+using GitOpsKafka.Core.Kinds.Karapace.RestProxies;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace.Rules;
+namespace GitOpsKafka.Core.Kinds.Karapace.Rules;
 
 /// <summary>RP-140: a RestProxy or SchemaRegistry of a secured cluster is anonymous only if its manifest says so.</summary>
 internal static class HttpAccessRules

@@ -1,10 +1,9 @@
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Connections;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Karapace.Rendering;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace.Rules;
+namespace GitOpsKafka.Core.Kinds.Karapace.Rules;
 
 /// <summary>
 /// RP-01, RP-02, RP-101, RP-102 and RP-105: validates the HTTP server configuration of a RestProxy or SchemaRegistry.

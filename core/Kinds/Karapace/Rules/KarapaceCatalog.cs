@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
-using static GitOpsKafka.Platform.Kinds.Karapace.Rules.KarapaceValueType;
+using static GitOpsKafka.Core.Kinds.Karapace.Rules.KarapaceValueType;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace.Rules;
+namespace GitOpsKafka.Core.Kinds.Karapace.Rules;
 
 /// <summary>
 /// The configuration keys of Karapace and their types. A double underscore separates the parts of a nested key.
@@ -59,7 +59,7 @@ internal static class KarapaceCatalog
             sasl_oauthbearer_require_access_token_typ ssl_check_hostname use_protobuf_formatter
             """
         ),
-        (JsonObject, "sasl_oauthbearer_method_roles sentry tags telemetry"),
+        (KarapaceValueType.JsonObject, "sasl_oauthbearer_method_roles sentry tags telemetry"),
         (JsonList, "sasl_oauthbearer_skip_auth_paths"),
         (AnyCaseOf("DEBUG", "INFO", "WARNING", "WARN", "ERROR", "CRITICAL", "FATAL", "NOTSET"), "log_level"),
         (AnyCaseOf("lowest", "highest"), "master_election_strategy"),

@@ -1,12 +1,10 @@
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.CrdSchemas;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Karapace.Rendering;
+using GitOpsKafka.Core.Kinds.Karapace.RestProxies;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace.Rules;
+namespace GitOpsKafka.Core.Kinds.Karapace.Rules;
 
 /// <summary>RP-131: validates the configuration of a SchemaRegistry or RestProxy against Karapace's keys.</summary>
 internal static class KarapaceConfigRules

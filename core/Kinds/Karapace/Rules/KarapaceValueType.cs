@@ -1,8 +1,6 @@
-using System.Globalization;
-using System.Text.Json;
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace.Rules;
+namespace GitOpsKafka.Core.Kinds.Karapace.Rules;
 
 /// <summary>
 /// The values that a Karapace configuration key accepts from an environment variable, which pydantic parses.

@@ -1,9 +1,8 @@
 using System.Buffers;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Mirrors.Rules;
+namespace GitOpsKafka.Core.Kinds.Mirrors.Rules;
 
 /// <summary>MR-01, MR-02 and MR-04: validates the spec fields of a KafkaMirror.</summary>
 internal static class MirrorFieldRules

@@ -1,11 +1,10 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.Users;
 
-namespace GitOpsKafka.Platform.Kinds.Mirrors.Rules;
+namespace GitOpsKafka.Core.Kinds.Mirrors.Rules;
 
 /// <summary>MR-03 and MR-05 to MR-08: validates a KafkaMirror against the resources that it references.</summary>
 internal static class MirrorReferenceRules

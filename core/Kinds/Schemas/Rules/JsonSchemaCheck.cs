@@ -1,8 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Rules;
 using Json.Schema;
 
-namespace GitOpsKafka.Platform.Kinds.Schemas.Rules;
+namespace GitOpsKafka.Core.Kinds.Schemas.Rules;
 
 /// <summary>
 /// Validates a JSON Schema against a meta-schema that JsonSchema.Net embeds. The user's schema is only data, so no

@@ -1,9 +1,8 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Rules;
 using Google.Protobuf.Reflection;
 using ProtoBuf.Reflection;
 
-namespace GitOpsKafka.Platform.Kinds.Schemas.Rules;
+namespace GitOpsKafka.Core.Kinds.Schemas.Rules;
 
 /// <summary>
 /// Validates a Protobuf schema with protobuf-net, which is loaded at the first call. Registries are more lenient than

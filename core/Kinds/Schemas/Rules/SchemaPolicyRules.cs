@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Kinds.Schemas.Rules;
+namespace GitOpsKafka.Core.Kinds.Schemas.Rules;
 
 /// <summary>PO-12: checks schemas against the policies of their registry or of its cluster.</summary>
 internal static class SchemaPolicyRules

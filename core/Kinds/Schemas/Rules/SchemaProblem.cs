@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.Schemas.Rules;
+namespace GitOpsKafka.Core.Kinds.Schemas.Rules;
 
 /// <summary>A fault in the text of a schema. Immutable.</summary>
 /// <param name="IsWarning">Whether a registry may accept the schema anyway.</param>

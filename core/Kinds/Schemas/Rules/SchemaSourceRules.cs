@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Schemas.Rules;
+namespace GitOpsKafka.Core.Kinds.Schemas.Rules;
 
 /// <summary>SR-103: checks that a Schema has its text in <c>spec.schema</c> when it is applied to Kubernetes.</summary>
 internal static class SchemaSourceRules

@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Schemas.Rules.Avro;
 
-namespace GitOpsKafka.Platform.Kinds.Schemas.Rules;
+namespace GitOpsKafka.Core.Kinds.Schemas.Rules;
 
 /// <summary>SR-06: validates the syntax of a schema.</summary>
 internal static class SchemaTextRules

@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Core.Kinds.Schemas.Rules.Avro;
+using GitOpsKafka.Core.Rules.General;
 
-namespace GitOpsKafka.Platform.Kinds.Schemas.Rules;
+namespace GitOpsKafka.Core.Kinds.Schemas.Rules;
 
 /// <summary>SR-09, SR-101 and SR-102: validates the subject name of a Schema.</summary>
 internal static class SubjectRules

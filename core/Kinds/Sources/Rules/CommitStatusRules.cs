@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Sources.Rules;
+namespace GitOpsKafka.Core.Kinds.Sources.Rules;
 
 /// <summary>GS-11: validates the commit status configuration of a GitSource.</summary>
 internal static class CommitStatusRules

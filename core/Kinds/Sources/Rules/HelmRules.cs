@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Sources.Rules;
+namespace GitOpsKafka.Core.Kinds.Sources.Rules;
 
 /// <summary>GS-10: validates the Helm configuration of a GitSource.</summary>
 internal static class HelmRules

@@ -1,9 +1,6 @@
 using System.Buffers;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
 
-namespace GitOpsKafka.Platform.Kinds.Sources.Rules;
+namespace GitOpsKafka.Core.Kinds.Sources.Rules;
 
 /// <summary>
 /// GS-01 to GS-05: finds the errors in a GitSource that can be detected without contacting the Git server.

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Platform.Kinds.Sources.Rules;
+namespace GitOpsKafka.Core.Kinds.Sources.Rules;
 
 /// <summary>
 /// Distinguishes a user name in an HTTPS URL from a token, which many Git hosts accept in the same position.

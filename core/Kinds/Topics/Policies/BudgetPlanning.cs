@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Kinds.Topics.Policies;
+namespace GitOpsKafka.Core.Kinds.Topics.Policies;
 
 /// <summary>
 /// Blocks the topics of a plan that do not fit a storage budget. Topics that shrink or are deleted make room first, and

@@ -1,12 +1,9 @@
-using System.Globalization;
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics.Rules;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics.Rules;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Topics.Policies;
+namespace GitOpsKafka.Core.Kinds.Topics.Policies;
 
 /// <summary>The values that Kafka gives a topic: those of its manifest, or else the cluster's defaults. Pure.</summary>
 public sealed class EffectiveTopic(KafkaTopic topic, Resource cluster)

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds.Topics.Policies;
+namespace GitOpsKafka.Core.Kinds.Topics.Policies;
 
 /// <summary>
 /// What the live topics of one cluster declare toward its storage budgets. Watch events keep it up to date, so that an

@@ -1,6 +1,4 @@
-using System.Globalization;
-
-namespace GitOpsKafka.Platform.Kinds.Topics.Policies;
+namespace GitOpsKafka.Core.Kinds.Topics.Policies;
 
 /// <summary>Storage that a worker has granted to a topic, which Kafka may not report yet. Immutable.</summary>
 public sealed record RecentReservation(string TopicName, long Bytes, long UnixSeconds)

@@ -1,11 +1,8 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Kinds.Topics.Policies;
+namespace GitOpsKafka.Core.Kinds.Topics.Policies;
 
 /// <summary>Adds up what topics reserve of the storage budgets of one cluster. Not thread-safe.</summary>
 /// <param name="time">The time at which an exception must be valid to exempt its topic; null for any.</param>

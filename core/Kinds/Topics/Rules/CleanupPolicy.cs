@@ -1,7 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Topics.Rules;
+namespace GitOpsKafka.Core.Kinds.Topics.Rules;
 
 /// <summary>
 /// Determines the effective <c>cleanup.policy</c> of a topic: its own value, then the cluster's default, and finally

@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Topics.Rules;
+namespace GitOpsKafka.Core.Kinds.Topics.Rules;
 
 /// <summary>
 /// KT-19 and KT-20: checks that the maximum record size of a topic fits the limits of brokers and consumers.

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters;
 
-namespace GitOpsKafka.Platform.Kinds.Topics.Rules;
+namespace GitOpsKafka.Core.Kinds.Topics.Rules;
 
 /// <summary>KT-07 to KT-10: validates the partition count of a topic.</summary>
 internal static class PartitionRules

@@ -1,11 +1,10 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.General;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Rules.General;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Kinds.Topics.Rules;
+namespace GitOpsKafka.Core.Kinds.Topics.Rules;
 
 /// <summary>KT-01 to KT-06: validates the name of a topic in Kafka.</summary>
 internal static partial class TopicNameRules

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Topics.Rules;
+namespace GitOpsKafka.Core.Kinds.Topics.Rules;
 
 /// <summary>
 /// KT-15, KT-17, KT-21, KT-23 and KT-27: validates each configuration key of a topic on its own. If the cluster and

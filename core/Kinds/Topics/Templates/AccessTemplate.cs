@@ -1,12 +1,8 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Policies;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Kinds.Topics.Templates;
+namespace GitOpsKafka.Core.Kinds.Topics.Templates;
 
 /// <summary>What an application does with its topics.</summary>
 public enum AccessRole

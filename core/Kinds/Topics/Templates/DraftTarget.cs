@@ -1,12 +1,7 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Kinds.Topics.Templates;
+namespace GitOpsKafka.Core.Kinds.Topics.Templates;
 
 /// <summary>
 /// Where a new manifest belongs, and the labels and annotations that its author has given. Immutable.

@@ -1,12 +1,7 @@
-using System.Globalization;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Topics.Policies;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Topics.Policies;
+using GitOpsKafka.Core.Policies;
 
-namespace GitOpsKafka.Platform.Kinds.Topics.Templates;
+namespace GitOpsKafka.Core.Kinds.Topics.Templates;
 
 /// <summary>The values that the author of a topic has given. Immutable.</summary>
 public sealed record TopicTemplate(string Name)

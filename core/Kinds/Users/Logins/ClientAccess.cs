@@ -1,14 +1,9 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users.Logins;
 
 /// <summary>
 /// What clients need to connect to a cluster: its listeners, its trusted CAs and the CA that issues client

@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Users.Rendering;
+using GitOpsKafka.Core.Kinds.Users.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users.Logins;
 
 /// <summary>The reportable metadata of a credential, without the secret itself. Immutable.</summary>
 /// <param name="Secret">The name of the Secret that holds the credential.</param>
@@ -8,7 +8,7 @@ namespace GitOpsKafka.Platform.Kinds.Users;
 /// <param name="RenewAt">When to check the credential for renewal. A password is never due.</param>
 /// <param name="Rotation">
 /// The rotation request that produced the credential
-/// (<see cref="GitOpsKafka.Platform.Resources.MetadataKeys.Rotate"/>), or null if there was none.
+/// (<see cref="MetadataKeys.Rotate"/>), or null if there was none.
 /// </param>
 public sealed record CredentialInfo(string Secret, DateTimeOffset? Expiry, DateTimeOffset RenewAt, string? Rotation)
 {

@@ -1,9 +1,6 @@
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
 
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users.Logins;
 
 /// <summary>Finds a change of a user's authentication type, which needs an approval. Pure.</summary>
 public static class CredentialTypes

@@ -1,8 +1,6 @@
 using System.ComponentModel;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users.Logins;
 
 /// <summary>The names in Kafka of a user with graceful rotation. Immutable.</summary>
 public sealed record CredentialsStatus

@@ -1,8 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Connections;
 
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users.Logins;
 
 /// <summary>Describes how the users of an external cluster connect. Pure.</summary>
 public static class ExternalClientAccess

@@ -1,7 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users.Logins;
 
 /// <summary>Describes how the worker reaches a listener to log in with the password of a user. Pure.</summary>
 internal static class PasswordListener

@@ -1,8 +1,4 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users.Logins;
 
 /// <summary>
 /// Numbers the passwords of a user, so that a restored Secret can be recognized as older than Kafka (decision 0021).

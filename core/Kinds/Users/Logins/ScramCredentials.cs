@@ -1,8 +1,4 @@
-using System.Text;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users.Logins;
 
 /// <summary>Finds the names and passwords that Kafka stores, but with which clients cannot log in. Pure.</summary>
 public static class ScramCredentials

@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users.Logins;
 
 /// <summary>
 /// Decides whether a user keeps its certificate or gets a new one. Its only impurity is the system's random number

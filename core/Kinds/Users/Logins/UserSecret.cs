@@ -1,8 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.Users;
+namespace GitOpsKafka.Core.Kinds.Users.Logins;
 
 /// <summary>Configures the Secret that is generated for a user. Immutable.</summary>
 public sealed record UserSecret

@@ -1,8 +1,8 @@
-using System.Text;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Users.Logins;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Users.Rendering;
+namespace GitOpsKafka.Core.Kinds.Users.Rendering;
 
 /// <summary>
 /// Renders the properties file with which a Java client connects as a user, with the certificates inline. Pure. Source:

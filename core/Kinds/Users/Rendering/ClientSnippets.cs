@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.Users.Logins;
 
-namespace GitOpsKafka.Platform.Kinds.Users.Rendering;
+namespace GitOpsKafka.Core.Kinds.Users.Rendering;
 
 /// <summary>The code with which one kind of client connects. Immutable.</summary>
 public sealed record ClientSnippet(string Client, string Code);

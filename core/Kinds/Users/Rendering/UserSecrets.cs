@@ -1,13 +1,8 @@
-using System.Globalization;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Users.Logins;
+using GitOpsKafka.Core.Rendering;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Kinds.Users.Rendering;
+namespace GitOpsKafka.Core.Kinds.Users.Rendering;
 
 /// <summary>
 /// Renders the Secret of a user, which has the credential and a client properties file for each listener that accepts

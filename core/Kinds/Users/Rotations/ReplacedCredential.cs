@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
+namespace GitOpsKafka.Core.Kinds.Users.Rotations;
 
 /// <summary>A credential in its grace period. Immutable.</summary>
 /// <param name="ReplacedAt">When the Secret got the next credential.</param>

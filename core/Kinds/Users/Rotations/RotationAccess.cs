@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
+namespace GitOpsKafka.Core.Kinds.Users.Rotations;
 
 /// <summary>The access that the names of a user must have at one point of a rotation. Immutable.</summary>
 /// <param name="Granted">The names that must have the user's ACLs and quotas. All others must have none.</param>

@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Users.Logins;
 
-namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
+namespace GitOpsKafka.Core.Kinds.Users.Rotations;
 
 /// <summary>
 /// The names in Kafka of a user with graceful rotation (decision 0021). Passwords alternate between the user's own name

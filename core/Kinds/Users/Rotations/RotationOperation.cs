@@ -1,10 +1,8 @@
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds.Users.Logins;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
+namespace GitOpsKafka.Core.Kinds.Users.Rotations;
 
 /// <summary>
 /// Replaces the credential of a user, and lasts until the previous one is revoked. The target is the user name, and the

@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Core.Kinds.Users.Logins;
 
-namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
+namespace GitOpsKafka.Core.Kinds.Users.Rotations;
 
 /// <summary>
 /// Plans a user with graceful rotation from the status, which can be behind the Secret. The effects therefore only

@@ -1,12 +1,8 @@
-using System.Globalization;
-using System.Text;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Users.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Users.Logins;
+using GitOpsKafka.Core.Kinds.Users.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
+namespace GitOpsKafka.Core.Kinds.Users.Rotations;
 
 /// <summary>Stores a <see cref="RotationState"/> in the Secret of a user, and reads it back. Pure.</summary>
 public static class RotationSecrets

@@ -1,7 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Users.Logins;
 
-namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
+namespace GitOpsKafka.Core.Kinds.Users.Rotations;
 
 /// <summary>What one change must do for a user with graceful rotation, derived from its Secret. Immutable.</summary>
 /// <param name="State">The state that the Secret must have before a rotation starts.</param>

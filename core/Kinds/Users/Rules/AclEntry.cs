@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Users.Rules;
+namespace GitOpsKafka.Core.Kinds.Users.Rules;
 
 /// <summary>An ACL of a KafkaUser, together with its field path. Immutable.</summary>
 internal sealed record AclEntry(FieldPath Path, Acl Acl)

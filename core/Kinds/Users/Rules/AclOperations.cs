@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
-using static GitOpsKafka.Platform.Resources.AclOperation;
+using GitOpsKafka.Core.Rules.KafkaSettings;
+using static GitOpsKafka.Core.Resources.AclOperation;
 
-namespace GitOpsKafka.Platform.Kinds.Users.Rules;
+namespace GitOpsKafka.Core.Kinds.Users.Rules;
 
 /// <summary>
 /// The operations that each resource type supports. Source: <c>AclEntry.supportedOperations</c> in each supported Kafka

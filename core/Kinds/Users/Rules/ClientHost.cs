@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
 
-namespace GitOpsKafka.Platform.Kinds.Users.Rules;
+namespace GitOpsKafka.Core.Kinds.Users.Rules;
 
 /// <summary>
 /// Formats a client address as brokers do. Brokers compare that text with the host of an ACL, so <c>::1</c> never

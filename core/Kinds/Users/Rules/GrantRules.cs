@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Users.Rules;
+namespace GitOpsKafka.Core.Kinds.Users.Rules;
 
 /// <summary>
 /// KU-10, KU-13 and KU-17: warns about valid ACLs that may grant more or less than their author expects.

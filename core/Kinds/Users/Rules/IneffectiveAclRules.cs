@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Users.Rules;
+namespace GitOpsKafka.Core.Kinds.Users.Rules;
 
 /// <summary>
 /// KU-19 and KU-20: ACLs that Kafka stores but never applies. An ineffective denial is an error, because the user

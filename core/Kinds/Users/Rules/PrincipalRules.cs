@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Users.Rules;
+namespace GitOpsKafka.Core.Kinds.Users.Rules;
 
 /// <summary>KU-30, KU-31 and KU-50: validates a KafkaUser whose credentials exist elsewhere.</summary>
 internal static class PrincipalRules

@@ -1,10 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.General;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Rules.General;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Users.Rules;
+namespace GitOpsKafka.Core.Kinds.Users.Rules;
 
 /// <summary>
 /// KU-14: validates the quotas of a KafkaUser. Source: <c>ClientQuotaControlManager.validateQuotaKeyValue</c> in Kafka.

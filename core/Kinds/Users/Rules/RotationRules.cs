@@ -1,12 +1,9 @@
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Users.Rotations;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Users.Rotations;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Kinds.Users.Rules;
+namespace GitOpsKafka.Core.Kinds.Users.Rules;
 
 /// <summary>KU-40 to KU-42: validates graceful rotation, which gives a user further names in Kafka.</summary>
 internal static class RotationRules

@@ -1,6 +1,4 @@
-using System.Text.Json;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Observation;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 
 namespace GitOpsKafka.Tests.EndToEnd.Chaos.Checks;
 

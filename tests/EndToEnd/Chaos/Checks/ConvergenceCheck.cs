@@ -1,10 +1,7 @@
-using System.Globalization;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Load;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Observation;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using k8s;
 using k8s.Models;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.EndToEnd.Chaos.Checks;
 
 /// <summary>A deletion or an eviction of a pod by GitOpsKafka. Immutable.</summary>

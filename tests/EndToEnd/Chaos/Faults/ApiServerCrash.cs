@@ -1,5 +1,3 @@
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
-
 namespace GitOpsKafka.Tests.EndToEnd.Chaos.Faults;
 
 /// <summary>Kills the only API server. Running pods are not affected.</summary>

@@ -1,6 +1,4 @@
 using System.Net;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using k8s;
 using k8s.Autorest;
 using k8s.Models;

@@ -1,5 +1,4 @@
 using GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using k8s;
 using k8s.Models;
 

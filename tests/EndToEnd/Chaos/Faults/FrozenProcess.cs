@@ -1,4 +1,3 @@
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using k8s;
 
 namespace GitOpsKafka.Tests.EndToEnd.Chaos.Faults;

@@ -1,6 +1,3 @@
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
-
 namespace GitOpsKafka.Tests.EndToEnd.Chaos.Faults;
 
 /// <summary>

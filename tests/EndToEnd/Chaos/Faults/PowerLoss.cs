@@ -1,5 +1,3 @@
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
-
 namespace GitOpsKafka.Tests.EndToEnd.Chaos.Faults;
 
 /// <summary>Powers a machine off, which kills its kubelet and its pods without warning. Its volumes survive.</summary>

@@ -1,6 +1,4 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Globalization;
 using Confluent.Kafka;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
 

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace GitOpsKafka.Tests.EndToEnd.Chaos.Load;
 
 /// <summary>

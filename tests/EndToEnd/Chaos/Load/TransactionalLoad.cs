@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using Confluent.Kafka;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
 

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Load;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
 

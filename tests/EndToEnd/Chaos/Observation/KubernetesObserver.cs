@@ -1,8 +1,5 @@
-using System.Collections.Concurrent;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Load;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using k8s;
 using k8s.Autorest;
 using k8s.Models;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
 
 namespace GitOpsKafka.Tests.EndToEnd.Chaos.Observation;

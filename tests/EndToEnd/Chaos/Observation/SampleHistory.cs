@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Tests.EndToEnd.Chaos.Observation;
 
 /// <summary>The successful polls of one kind, oldest first. Thread-safe for one writer.</summary>

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Tests.Support.Generated.Model.Chains;
 using GitOpsKafka.Tests.Support.Generated.Model.Chains.Moves;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;

@@ -1,8 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.Support.Generated.Model.Chains;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;

@@ -1,6 +1,4 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Globalization;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures.Load;
 

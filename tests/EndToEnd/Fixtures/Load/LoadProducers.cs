@@ -1,4 +1,3 @@
-using System.Globalization;
 using Confluent.Kafka;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures.Load;

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures.Load;
 
 /// <summary>What the clients observed while the cluster changed. Immutable.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-using System.Globalization;
 using Confluent.Kafka;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures.Load;

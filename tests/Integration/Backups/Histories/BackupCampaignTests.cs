@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Backups.Histories;
 

@@ -1,5 +1,4 @@
 using Confluent.Kafka;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Integration.Backups.Histories;

@@ -1,6 +1,3 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Backups.Histories;
 
 /// <summary>The steps, the event counts and the violations of one history. Thread-safe.</summary>

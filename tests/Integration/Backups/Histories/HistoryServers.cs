@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Tests.Integration.Backups.Histories;
 
 /// <summary>A source cluster of three nodes with tiered storage, an S3 server, and a broker to restore to.</summary>

@@ -1,5 +1,5 @@
 using GitOpsKafka.Backup;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 
 namespace GitOpsKafka.Tests.Integration.Backups.Histories;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Checkpoints;
 
 namespace GitOpsKafka.Tests.Integration.Backups.Histories;
 

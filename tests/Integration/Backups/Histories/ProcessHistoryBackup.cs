@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Integration.Backups.Histories;

@@ -1,5 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Checkpoints;
 
 namespace GitOpsKafka.Tests.Integration.Backups.Histories;
 

@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Tests.Support.Generated.Model;
 
 namespace GitOpsKafka.Tests.Integration.Generated.Comparison;

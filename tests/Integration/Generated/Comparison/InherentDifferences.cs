@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 namespace GitOpsKafka.Tests.Integration.Generated.Comparison;

@@ -1,13 +1,8 @@
-using System.Collections.Immutable;
 using System.IO.Compression;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Controllers.Undeclared;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
+using GitOpsKafka.Worker.Undeclared;
 
 namespace GitOpsKafka.Tests.Integration.Generated.Comparison;
 

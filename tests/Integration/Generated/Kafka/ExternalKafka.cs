@@ -1,10 +1,12 @@
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Clients.Kafka.Admin;
 using GitOpsKafka.Tests.Support.Generated.Model;
-using QuotaEntity = GitOpsKafka.Contracts.QuotaEntity;
-using QuotaLimits = GitOpsKafka.Contracts.QuotaLimits;
-using QuotaName = GitOpsKafka.Contracts.QuotaName;
+using AclBinding = Confluent.Kafka.Admin.AclBinding;
+using AclOperation = Confluent.Kafka.Admin.AclOperation;
+using QuotaEntity = GitOpsKafka.Core.Contracts.QuotaEntity;
+using QuotaLimits = GitOpsKafka.Core.Contracts.QuotaLimits;
+using QuotaName = GitOpsKafka.Core.Contracts.QuotaName;
+using ResourceType = Confluent.Kafka.Admin.ResourceType;
 
 namespace GitOpsKafka.Tests.Integration.Generated.Kafka;
 

@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Integration.Generated.Kafka;
 
 /// <summary>

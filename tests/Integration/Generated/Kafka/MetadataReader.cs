@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Buffers.Text;
-using System.Text;
 
 namespace GitOpsKafka.Tests.Integration.Generated.Kafka;
 

@@ -1,10 +1,5 @@
-using System.Globalization;
 using System.Net;
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Generated.Kubernetes;
 using k8s.Autorest;
 

@@ -1,9 +1,6 @@
 using System.Diagnostics;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Generated.Kafka;
 

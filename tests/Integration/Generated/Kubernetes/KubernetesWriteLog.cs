@@ -1,6 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-
 namespace GitOpsKafka.Tests.Integration.Generated.Kubernetes;
 
 /// <summary>

@@ -1,11 +1,5 @@
 using System.Net;
-using System.Text;
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Generated.Kubernetes;
 

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.ExternalServices;
 using GitOpsKafka.Tests.Support.Generated.Model;
 

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Tests.Integration.Schemas;
 using GitOpsKafka.Tests.Support.Generated.Model;
 

@@ -1,7 +1,5 @@
-using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Json;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Tests.Integration.ExternalServices;
 
 namespace GitOpsKafka.Tests.Integration.Generated.Services;

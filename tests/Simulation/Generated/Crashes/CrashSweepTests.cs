@@ -1,12 +1,10 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Support.Generated;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Chains;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 

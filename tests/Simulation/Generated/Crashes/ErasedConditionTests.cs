@@ -1,6 +1,5 @@
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Support.Generated;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 

@@ -109,5 +109,5 @@ internal static class FaultPoints
     private static bool IsWatched(ProcessWrite write) =>
         write.Channel == WriteChannel.Kubernetes
         && !(write.IsDeletion && ReportingWrites.IsReport($"kubernetes/{write.Target}"))
-        && Adapters.Kubernetes.WatchScope.All(null).Any(scope => scope.Type.Kind == write.TargetKind);
+        && Clients.Kubernetes.Watching.WatchScope.All(null).Any(scope => scope.Type.Kind == write.TargetKind);
 }

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 

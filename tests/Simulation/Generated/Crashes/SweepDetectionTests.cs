@@ -1,10 +1,6 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Support.Histories;
 

@@ -1,8 +1,7 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Controllers.Undeclared;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
+using GitOpsKafka.Worker.Undeclared;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 

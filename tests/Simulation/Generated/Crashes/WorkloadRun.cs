@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Platform;

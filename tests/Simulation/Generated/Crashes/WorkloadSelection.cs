@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Support.Generated;

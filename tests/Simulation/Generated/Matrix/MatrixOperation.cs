@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Operations;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Matrix;

@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
 using GitOpsKafka.Tests.Simulation.Operations;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Matrix;

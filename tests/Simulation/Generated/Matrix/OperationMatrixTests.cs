@@ -1,10 +1,9 @@
-using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Simulation.Operations;
 using GitOpsKafka.Tests.Simulation.Users;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Platform;
-using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Matrix;
 

@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning.FollowUps;
+using GitOpsKafka.Core.Planning.FollowUps;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Oracles;
 

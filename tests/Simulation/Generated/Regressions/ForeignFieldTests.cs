@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Backups;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;

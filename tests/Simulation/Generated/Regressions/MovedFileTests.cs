@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Tests.Simulation.Operations;
 using GitOpsKafka.Tests.Support.Generated.Model;

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 
 public sealed class MovedSchemaTests

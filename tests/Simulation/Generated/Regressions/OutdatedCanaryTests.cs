@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Tests.Support.Generated.Model.Oracles;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;

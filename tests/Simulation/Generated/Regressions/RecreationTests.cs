@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 using GitOpsKafka.Tests.Support.Generated.Model.Oracles;
 

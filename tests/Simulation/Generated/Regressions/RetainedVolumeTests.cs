@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Planning;
-
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 
 public sealed class RetainedVolumeTests

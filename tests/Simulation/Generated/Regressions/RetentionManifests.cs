@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;

@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;

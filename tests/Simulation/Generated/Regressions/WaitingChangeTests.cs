@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Backups;
-using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;

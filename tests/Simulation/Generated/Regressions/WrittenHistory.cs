@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 using GitOpsKafka.Tests.Support.Generated.Model.Oracles;

@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Plans;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Diagnosis;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model;
 
 /// <summary>An edit that sets, changes or removes one field of a resource. Immutable.</summary>

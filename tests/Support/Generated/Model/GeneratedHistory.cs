@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model;
 
 /// <summary>A sequence of commits and incidents that a generator produced. Immutable.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model;
 
 /// <summary>One commit of a history. Immutable.</summary>

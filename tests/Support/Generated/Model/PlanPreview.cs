@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.FollowUps;
+using GitOpsKafka.Core.Planning.FollowUps;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model;
 

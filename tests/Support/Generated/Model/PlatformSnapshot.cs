@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model;
 
 /// <summary>

@@ -1,7 +1,6 @@
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Operations;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Sources;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model;

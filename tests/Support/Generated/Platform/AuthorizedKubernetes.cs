@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 using GitOpsKafka.Tests.Support.Histories;

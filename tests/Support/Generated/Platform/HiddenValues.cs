@@ -1,6 +1,3 @@
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 using GitOpsKafka.Tests.Support.Generated.Model.Oracles;

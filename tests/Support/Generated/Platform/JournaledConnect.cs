@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Connect;
+using GitOpsKafka.Cli.Simulation.Connect;
 
 namespace GitOpsKafka.Tests.Support.Generated.Platform;
 

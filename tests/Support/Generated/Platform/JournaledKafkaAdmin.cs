@@ -1,6 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka;
 
 namespace GitOpsKafka.Tests.Support.Generated.Platform;
 

@@ -1,10 +1,5 @@
 using System.Buffers;
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
 using GitOpsKafka.Webhook.Admission;
 using GitOpsKafka.Webhook.Serving;
 

@@ -1,9 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Operations;
 
 namespace GitOpsKafka.Tests.Support.Generated.Platform;
 

@@ -1,12 +1,8 @@
-using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.External;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Clients.Http;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kafka.External;
+using GitOpsKafka.Core.Kinds.ExternalServices;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Histories;
 

@@ -1,10 +1,8 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Reconciler.Git;
-using GitOpsKafka.Simulation.Kafka;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Reconciler.Git.History;
 using GitOpsKafka.Tests.Support.Histories;
 using Microsoft.Extensions.DependencyInjection;
 

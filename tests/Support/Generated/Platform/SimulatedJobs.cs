@@ -1,10 +1,8 @@
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Backups;
-using GitOpsKafka.Simulation.Nodes;
+using GitOpsKafka.Cli.Simulation.Backups;
+using GitOpsKafka.Cli.Simulation.Nodes;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
 using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Support.Generated.Platform;

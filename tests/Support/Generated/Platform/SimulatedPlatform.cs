@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Nodes;
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Nodes;
+using GitOpsKafka.Cli.Simulation.Time;
 using GitOpsKafka.Tests.Support.Faults;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Histories;

@@ -1,12 +1,6 @@
-using System.Text;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Kinds.Sources;
+using GitOpsKafka.Reconciler.Git.History;
 using GitOpsKafka.Reconciler.Sources;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
 using GitOpsKafka.Reconciler.Loop;
 
 namespace GitOpsKafka.Tests.Support.Generated.Platform;

@@ -1,11 +1,8 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Git.History;
 using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Support.Generated.Platform;

@@ -1,5 +1,5 @@
 using GitOpsKafka.Backup.Capture;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Capture;

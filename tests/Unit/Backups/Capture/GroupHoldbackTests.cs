@@ -1,9 +1,11 @@
 using GitOpsKafka.Backup.Capture;
-using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Capture.Offsets;
+using GitOpsKafka.Backup.Format.Checkpoints;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Records;
-using PartitionId = GitOpsKafka.Contracts.PartitionId;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Records;
+using OffsetRange = GitOpsKafka.Backup.Capture.OffsetRange;
+using PartitionId = GitOpsKafka.Core.Contracts.PartitionId;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Capture;
 

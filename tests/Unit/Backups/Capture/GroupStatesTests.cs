@@ -1,9 +1,9 @@
 using GitOpsKafka.Backup.Capture;
-using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Capture.Offsets;
+using GitOpsKafka.Backup.Format.Checkpoints;
 using GitOpsKafka.Backup.Restore;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Capture;
 

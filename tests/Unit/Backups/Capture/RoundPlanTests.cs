@@ -1,12 +1,14 @@
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Comparison;
-using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Catalogs;
+using GitOpsKafka.Backup.Format.Checkpoints;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Repair;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.BackupProtocol;
-using PartitionId = GitOpsKafka.Contracts.PartitionId;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Records;
+using GitOpsKafka.Core.BackupProtocol;
+using OffsetRange = GitOpsKafka.Backup.Capture.OffsetRange;
+using PartitionId = GitOpsKafka.Core.Contracts.PartitionId;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Capture;
 

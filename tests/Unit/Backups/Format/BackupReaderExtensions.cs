@@ -1,4 +1,6 @@
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Catalogs;
+using GitOpsKafka.Backup.Format.Checkpoints;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Format;
 

@@ -1,7 +1,6 @@
-using System.Text;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Format;

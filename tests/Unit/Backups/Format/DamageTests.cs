@@ -3,7 +3,7 @@ using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Verification;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 using static GitOpsKafka.Tests.Support.Backups.SampleDamage;
 

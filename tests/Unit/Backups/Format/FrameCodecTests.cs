@@ -1,4 +1,4 @@
-using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Blocks;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Format;
 

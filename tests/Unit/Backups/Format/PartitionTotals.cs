@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Blocks;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Format;
 

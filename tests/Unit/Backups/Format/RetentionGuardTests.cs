@@ -1,5 +1,5 @@
 using GitOpsKafka.Backup.Retention;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Format;

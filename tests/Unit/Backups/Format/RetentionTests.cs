@@ -1,8 +1,8 @@
 using GitOpsKafka.Backup;
-using GitOpsKafka.Backup.Capture;
+using GitOpsKafka.Backup.Capture.Monitoring;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Tests.Support;
+using GitOpsKafka.Backup.Format.Checkpoints;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 using GitOpsKafka.Tests.Support.Git;
 

@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json;
 using CsCheck;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Backup.Format.Catalogs;
+using GitOpsKafka.Backup.Format.Checkpoints;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Format;

@@ -1,7 +1,6 @@
-using System.Collections.Concurrent;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.TestCluster;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

@@ -1,6 +1,6 @@
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Backups;
 

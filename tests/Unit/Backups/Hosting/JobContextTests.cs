@@ -1,6 +1,6 @@
 using GitOpsKafka.Backup.Hosting;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;

@@ -1,5 +1,5 @@
 using GitOpsKafka.Backup.Hosting;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Hosting;

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 using GitOpsKafka.Backup.Kafka.Codecs;
-using GitOpsKafka.Kafka.Records;
+using GitOpsKafka.Clients.Kafka.Records;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Kafka;
 

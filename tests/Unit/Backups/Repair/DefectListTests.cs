@@ -1,5 +1,6 @@
 using GitOpsKafka.Backup.Comparison;
-using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Catalogs;
+using GitOpsKafka.Backup.Format.Checkpoints;
 using GitOpsKafka.Backup.Repair;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Repair;

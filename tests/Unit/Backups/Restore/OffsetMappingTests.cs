@@ -1,11 +1,11 @@
 using CsCheck;
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Backup.Format.Checkpoints;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Restore.Records;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Kafka.Records;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Restore;

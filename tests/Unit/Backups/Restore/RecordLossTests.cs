@@ -1,7 +1,7 @@
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Expiration;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Restore;

@@ -1,7 +1,7 @@
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Records;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Restore;

@@ -1,9 +1,7 @@
-using System.Text;
-using System.Text.Json;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Restore.Schemas;
-using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Clients.Kafka.Records;
+using GitOpsKafka.Core.BackupProtocol;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Restore;
 

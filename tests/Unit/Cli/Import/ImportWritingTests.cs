@@ -1,11 +1,8 @@
-using System.Text;
-using System.Text.Json.Nodes;
 using CsCheck;
 using GitOpsKafka.Cli.Import;
-using GitOpsKafka.Import;
-using GitOpsKafka.Import.Writing;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Cli.Import.Commands;
+using GitOpsKafka.Cli.Import.Writing;
+using GitOpsKafka.Core.Kinds.Connectors;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Import;
 

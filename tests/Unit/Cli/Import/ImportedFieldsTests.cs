@@ -1,6 +1,5 @@
-using GitOpsKafka.Import;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Import;
+using GitOpsKafka.Core.CrdSchemas;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Import;
 

@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Import.Live;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Cli.Import.Live;
+using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Import;

@@ -1,6 +1,5 @@
 using System.Net;
-using System.Text.Json;
-using GitOpsKafka.Import;
+using GitOpsKafka.Cli.Import;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -65,7 +64,7 @@ public sealed class ServiceImportTests : IAsyncLifetime, IDisposable
                 subject: money
 
             """,
-            _cli.Read($"out/schemas/{GitOpsKafka.Import.ResourceNames.Hashed("Orders-value")}.yaml")
+            _cli.Read($"out/schemas/{GitOpsKafka.Cli.Import.ResourceNames.Hashed("Orders-value")}.yaml")
         );
         await AssertValidAndWithoutSecretAsync(result);
     }

@@ -1,10 +1,6 @@
 using System.Net;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Sources;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Install;
 

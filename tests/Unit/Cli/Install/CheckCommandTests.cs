@@ -1,9 +1,5 @@
 using System.Net;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Install;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Install;
 

@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Cli.Install;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Install;
 

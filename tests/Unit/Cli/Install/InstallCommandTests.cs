@@ -1,11 +1,6 @@
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.CrdSchemas;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Install;
 

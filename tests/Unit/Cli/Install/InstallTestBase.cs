@@ -1,10 +1,8 @@
 using GitOpsKafka.Cli;
+using GitOpsKafka.Cli.Install;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Sources;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Install;
 

@@ -1,6 +1,4 @@
-using GitOpsKafka.Install;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Install;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Install;
 

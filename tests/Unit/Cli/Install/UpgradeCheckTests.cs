@@ -1,10 +1,6 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Migrations;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Tests.Unit.Compatibility;
+using GitOpsKafka.Worker.Migrations;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Install;
 

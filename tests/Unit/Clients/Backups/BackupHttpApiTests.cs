@@ -1,18 +1,15 @@
 using System.Security.Cryptography.X509Certificates;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Backups;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
-using GitOpsKafka.Tests.Unit.Adapters.PortForwarding;
+using GitOpsKafka.Clients.Backups;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Network;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups;
+using GitOpsKafka.Tests.Unit.Clients.Kubernetes;
+using GitOpsKafka.Tests.Unit.Clients.PortForwarding;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Backups;
+namespace GitOpsKafka.Tests.Unit.Clients.Backups;
 
 public sealed class BackupHttpApiTests
 {

@@ -1,10 +1,9 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus.Reading;
 using GitOpsKafka.Tests.Support.Events;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Unit.Core.Events;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
+namespace GitOpsKafka.Tests.Unit.Clients.Bus;
 
 public sealed class AuditLogMergeTests(MockBusFixture bus) : IClassFixture<MockBusFixture>
 {

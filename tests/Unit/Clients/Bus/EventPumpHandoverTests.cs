@@ -1,10 +1,9 @@
-using System.Collections.Concurrent;
 using System.Threading.Channels;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Bus.Publishing;
 using GitOpsKafka.Tests.Support.Events;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
+namespace GitOpsKafka.Tests.Unit.Clients.Bus;
 
 public sealed class EventPumpHandoverTests(MockBusFixture bus) : IClassFixture<MockBusFixture>, IDisposable
 {

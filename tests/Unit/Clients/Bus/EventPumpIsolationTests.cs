@@ -1,10 +1,10 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Bus.Publishing;
 using GitOpsKafka.Tests.Support.Events;
+using GitOpsKafka.Worker.Deletions;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
+namespace GitOpsKafka.Tests.Unit.Clients.Bus;
 
 public sealed class EventPumpIsolationTests(MockBusFixture bus) : IClassFixture<MockBusFixture>, IDisposable
 {

@@ -1,11 +1,12 @@
-using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Tests.Unit.Core.Events;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
+namespace GitOpsKafka.Tests.Unit.Clients.Bus;
 
 public sealed class EventPumpTests(MockBusFixture bus) : IClassFixture<MockBusFixture>, IDisposable
 {

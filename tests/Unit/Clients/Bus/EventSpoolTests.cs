@@ -1,12 +1,11 @@
 using CsCheck;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Bus.Spooling;
 using GitOpsKafka.Tests.Support.Events;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Unit.Core.Events;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
+namespace GitOpsKafka.Tests.Unit.Clients.Bus;
 
 public sealed class EventSpoolTests : IDisposable
 {

@@ -1,9 +1,11 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Bus.Reading;
+using GitOpsKafka.Clients.Bus.Spooling;
 using GitOpsKafka.Tests.Support.Events;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
+namespace GitOpsKafka.Tests.Unit.Clients.Bus;
 
 public sealed class KafkaEventPublisherTests(MockBusFixture bus) : IClassFixture<MockBusFixture>, IDisposable
 {

@@ -1,9 +1,7 @@
-using System.Text;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus.Delivering;
 using GitOpsKafka.Tests.Support.Events;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
+namespace GitOpsKafka.Tests.Unit.Clients.Bus;
 
 public sealed class LeaderTermDeliveryTests
 {

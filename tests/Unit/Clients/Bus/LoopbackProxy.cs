@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
+namespace GitOpsKafka.Tests.Unit.Clients.Bus;
 
 /// <summary>
 /// A loopback address on which nothing listens until <see cref="Open"/> starts to forward it to the broker.

@@ -1,7 +1,7 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Clients.Bus;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
+namespace GitOpsKafka.Tests.Unit.Clients.Bus;
 
 /// <summary>
 /// An in-process Kafka cluster for the event topic in tests. librdkafka's mock brokers implement the

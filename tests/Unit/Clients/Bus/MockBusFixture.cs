@@ -1,12 +1,15 @@
 using System.Diagnostics.Metrics;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Bus.Publishing;
+using GitOpsKafka.Clients.Bus.Reading;
 using GitOpsKafka.Tests.Support.Events;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
+using Partitioner = Confluent.Kafka.Partitioner;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
+namespace GitOpsKafka.Tests.Unit.Clients.Bus;
 
 /// <summary>Provides one in-process Kafka cluster for a test class. Each test uses its own topic.</summary>
 public sealed class MockBusFixture : IDisposable

@@ -1,7 +1,7 @@
 using CsCheck;
-using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Clients.Bus.Delivering;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
+namespace GitOpsKafka.Tests.Unit.Clients.Bus;
 
 public sealed class OffsetTrackerTests
 {

@@ -1,10 +1,10 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Reading;
 using GitOpsKafka.Tests.Support.Events;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
+namespace GitOpsKafka.Tests.Unit.Clients.Bus;
 
 /// <summary>
 /// Tests a partition that had three records when the read started, and whose leader now reports only two.

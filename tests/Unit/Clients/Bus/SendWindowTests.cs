@@ -1,6 +1,6 @@
-using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Clients.Bus.Publishing;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
+namespace GitOpsKafka.Tests.Unit.Clients.Bus;
 
 public sealed class SendWindowTests
 {

@@ -1,7 +1,7 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Clients.Bus;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
+namespace GitOpsKafka.Tests.Unit.Clients.Bus;
 
 public sealed class TransientErrorsTests
 {

@@ -1,15 +1,10 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.Connect;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+using GitOpsKafka.Clients.Connect;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Tests.Unit.Clients.Kubernetes;
 using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Connect;
+namespace GitOpsKafka.Tests.Unit.Clients.Connect;
 
 /// <summary>The messages have the format that Kafka Connect 4.3.1 returns.</summary>
 public sealed class ConnectErrorTextTests

@@ -1,13 +1,10 @@
-using GitOpsKafka.Adapters.Connect;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+using GitOpsKafka.Clients.Connect;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Tests.Unit.Clients.Kubernetes;
 using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Connect;
+namespace GitOpsKafka.Tests.Unit.Clients.Connect;
 
 public sealed class ConnectOffsetTests
 {

@@ -1,11 +1,8 @@
 using System.Net;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Connect;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Connect;
+using GitOpsKafka.Core.Kinds.Connect;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Connect;
+namespace GitOpsKafka.Tests.Unit.Clients.Connect;
 
 public sealed class ConnectResponsesTests
 {

@@ -1,10 +1,9 @@
-using GitOpsKafka.Adapters.Faults;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Faults;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Faults;
+namespace GitOpsKafka.Tests.Unit.Clients.Faults;
 
 public sealed class FaultServicesTests
 {

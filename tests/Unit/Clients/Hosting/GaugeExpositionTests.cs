@@ -1,13 +1,13 @@
 using System.Diagnostics.Metrics;
 using System.Net;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Clients.Hosting;
 using GitOpsKafka.TestCluster;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Hosting;
+namespace GitOpsKafka.Tests.Unit.Clients.Hosting;
 
 /// <summary>Tests <c>/metrics</c> with a gauge source and one counter of the OpenTelemetry SDK.</summary>
 [Collection(ProcessTelemetryCollection.Name)]

@@ -1,10 +1,10 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Clients.Hosting;
 using GitOpsKafka.Tests.Support.Git;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Hosting;
+namespace GitOpsKafka.Tests.Unit.Clients.Hosting;
 
 public sealed class LoopSupervisorTests : IDisposable
 {

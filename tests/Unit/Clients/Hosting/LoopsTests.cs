@@ -1,6 +1,6 @@
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Clients.Hosting;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Hosting;
+namespace GitOpsKafka.Tests.Unit.Clients.Hosting;
 
 public sealed class LoopsTests
 {

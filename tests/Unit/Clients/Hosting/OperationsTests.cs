@@ -1,12 +1,12 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Clients.Hosting;
 using GitOpsKafka.TestCluster;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Hosting;
+namespace GitOpsKafka.Tests.Unit.Clients.Hosting;
 
 [Collection(ProcessTelemetryCollection.Name)]
 public sealed class OperationsTests

@@ -1,9 +1,9 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Hosting;
+namespace GitOpsKafka.Tests.Unit.Clients.Hosting;
 
 public sealed class ProcessSettingsTests
 {

@@ -1,11 +1,11 @@
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Clients.Hosting;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Webhook;
 using GitOpsKafka.Worker;
 using Microsoft.Extensions.Configuration;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Hosting;
+namespace GitOpsKafka.Tests.Unit.Clients.Hosting;
 
 public sealed class SwitchTableTests
 {

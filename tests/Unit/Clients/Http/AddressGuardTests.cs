@@ -1,9 +1,7 @@
 using System.Net;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Clients.Http;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Http;
+namespace GitOpsKafka.Tests.Unit.Clients.Http;
 
 /// <summary>Tests only the decision. No test connects to these addresses.</summary>
 public sealed class AddressGuardTests

@@ -1,7 +1,7 @@
 using System.Net;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Http;
+namespace GitOpsKafka.Tests.Unit.Clients.Http;
 
 /// <summary>Tests only the selection of the proxy. No test connects to these addresses.</summary>
 public sealed class ProxyEnvironmentTests

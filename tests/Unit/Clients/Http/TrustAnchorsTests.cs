@@ -3,10 +3,10 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Network;
+using GitOpsKafka.Clients.Network;
 using GitOpsKafka.TestCluster;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Http;
+namespace GitOpsKafka.Tests.Unit.Clients.Http;
 
 /// <summary>Tests handshakes with a server whose certificate comes from an issuing CA below a root CA.</summary>
 public sealed class TrustAnchorsTests

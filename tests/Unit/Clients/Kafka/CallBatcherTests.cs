@@ -1,6 +1,6 @@
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka;
 
 public sealed class CallBatcherTests
 {

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Core.Credentials;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka;
 
 /// <summary>
 /// A fake admin client that supports only configuration changes. A call fails if the client has been disposed of.

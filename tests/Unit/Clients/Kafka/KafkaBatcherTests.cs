@@ -1,9 +1,8 @@
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Calls;
+using GitOpsKafka.Clients.Kafka.Protocol;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka;
 
 public sealed class KafkaBatcherTests
 {

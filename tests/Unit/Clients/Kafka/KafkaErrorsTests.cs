@@ -1,7 +1,7 @@
 using Confluent.Kafka;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Clients.Kafka.Calls;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka;
 
 public sealed class KafkaErrorsTests
 {

@@ -1,8 +1,7 @@
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Tests.Unit.Clients.Kafka.Protocol;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka;
 
 public sealed class KafkaPlacementTests
 {

@@ -1,16 +1,11 @@
-using System.Text.Json;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Credentials;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Credentials;
+using GitOpsKafka.Core.Kinds.Clusters;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka;
 
 public sealed class OperatorCredentialsTests
 {

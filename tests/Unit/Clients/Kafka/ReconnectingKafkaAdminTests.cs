@@ -1,13 +1,12 @@
 using System.Net;
 using System.Net.Sockets;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Credentials;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka;
 
 public sealed class ReconnectingKafkaAdminTests : IDisposable
 {

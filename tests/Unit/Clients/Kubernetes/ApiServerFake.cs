@@ -1,13 +1,12 @@
-using System.Collections.Concurrent;
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+namespace GitOpsKafka.Tests.Unit.Clients.Kubernetes;
 
 /// <summary>
 /// An HTTP server on loopback that sends the responses that the test supplies and records the requests.

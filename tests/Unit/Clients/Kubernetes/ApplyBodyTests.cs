@@ -1,7 +1,6 @@
-using System.Text;
-using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+namespace GitOpsKafka.Tests.Unit.Clients.Kubernetes;
 
 public sealed class ApplyBodyTests
 {

@@ -1,8 +1,6 @@
 using System.Runtime.Versioning;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+namespace GitOpsKafka.Tests.Unit.Clients.Kubernetes;
 
 [UnsupportedOSPlatform("windows")]
 public sealed class ExecPluginTests : IAsyncLifetime

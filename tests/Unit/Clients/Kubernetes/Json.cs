@@ -1,9 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+namespace GitOpsKafka.Tests.Unit.Clients.Kubernetes;
 
 internal static class Json
 {

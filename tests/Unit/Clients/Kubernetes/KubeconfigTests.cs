@@ -1,15 +1,14 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.Kubernetes.Access;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes.Access;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Cli;
 using k8s.Exceptions;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+namespace GitOpsKafka.Tests.Unit.Clients.Kubernetes;
 
 public sealed class KubeconfigTests : IAsyncLifetime
 {

@@ -1,11 +1,9 @@
 using System.Net;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kubernetes;
 using Microsoft.Extensions.Time.Testing;
-using static GitOpsKafka.Tests.Unit.Adapters.Kubernetes.Json;
+using static GitOpsKafka.Tests.Unit.Clients.Kubernetes.Json;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+namespace GitOpsKafka.Tests.Unit.Clients.Kubernetes;
 
 public sealed class KubernetesHttpApiTests
 {

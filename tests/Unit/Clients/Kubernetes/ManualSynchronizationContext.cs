@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+namespace GitOpsKafka.Tests.Unit.Clients.Kubernetes;
 
 /// <summary>
 /// A synchronization context that runs posted callbacks on the test's thread, and only when the test calls

@@ -1,12 +1,9 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using Microsoft.Extensions.Logging.Abstractions;
-using WatchScope = GitOpsKafka.Adapters.Kubernetes.WatchScope;
+using WatchScope = GitOpsKafka.Clients.Kubernetes.Watching.WatchScope;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+namespace GitOpsKafka.Tests.Unit.Clients.Kubernetes;
 
 /// <summary>Tests a cache that watches several namespaces.</summary>
 public sealed class NamespacedWatchTests

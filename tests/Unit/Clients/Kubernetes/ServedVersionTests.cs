@@ -1,12 +1,9 @@
 using System.Net;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kubernetes;
 using Microsoft.AspNetCore.Http;
-using static GitOpsKafka.Tests.Unit.Adapters.Kubernetes.Json;
+using static GitOpsKafka.Tests.Unit.Clients.Kubernetes.Json;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+namespace GitOpsKafka.Tests.Unit.Clients.Kubernetes;
 
 /// <summary>Tests API servers that serve a type in an older version than the one that GitOpsKafka uses.</summary>
 public sealed class ServedVersionTests

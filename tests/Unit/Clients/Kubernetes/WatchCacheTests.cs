@@ -1,11 +1,10 @@
 using System.Net;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using GitOpsKafka.Tests.Support.Git;
 using Microsoft.Extensions.Time.Testing;
-using static GitOpsKafka.Tests.Unit.Adapters.Kubernetes.Json;
+using static GitOpsKafka.Tests.Unit.Clients.Kubernetes.Json;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+namespace GitOpsKafka.Tests.Unit.Clients.Kubernetes;
 
 public sealed class WatchCacheTests : IDisposable
 {

@@ -1,10 +1,9 @@
-using System.Globalization;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using Microsoft.AspNetCore.Http;
-using static GitOpsKafka.Tests.Unit.Adapters.Kubernetes.Json;
+using static GitOpsKafka.Tests.Unit.Clients.Kubernetes.Json;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+namespace GitOpsKafka.Tests.Unit.Clients.Kubernetes;
 
 public sealed class WatchTests
 {

@@ -1,8 +1,6 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+namespace GitOpsKafka.Tests.Unit.Clients.Kubernetes;
 
 /// <summary>
 /// An in-memory API server for one type. It lists its objects and sends the events that the test emits to a single

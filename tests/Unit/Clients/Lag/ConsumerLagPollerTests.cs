@@ -1,16 +1,12 @@
-using GitOpsKafka.Adapters.Lag;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Lag;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Clients.Lag;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Lag;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.Logging.Abstractions;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Lag;
+namespace GitOpsKafka.Tests.Unit.Clients.Lag;
 
 /// <summary>Polls a simulated cluster whose topic has three partitions, one on each broker.</summary>
 public sealed class ConsumerLagPollerTests

@@ -1,7 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Groups;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Lag;
+namespace GitOpsKafka.Tests.Unit.Clients.Lag;
 
 /// <summary>Tests the assignments of classic groups, which clients write and brokers do not check.</summary>
 public sealed class GroupAssignmentTests

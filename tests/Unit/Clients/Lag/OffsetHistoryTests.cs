@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Lag;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Lag;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Lag;
+namespace GitOpsKafka.Tests.Unit.Clients.Lag;
 
 public sealed class OffsetHistoryTests
 {

@@ -1,9 +1,8 @@
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Leases;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Leases;
+namespace GitOpsKafka.Tests.Unit.Clients.Leases;
 
 /// <summary>Creates the leader election of one process, with the default Lease duration of 15 seconds.</summary>
 internal static class Elections

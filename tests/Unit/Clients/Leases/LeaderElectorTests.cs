@@ -1,10 +1,8 @@
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Leases;
 using GitOpsKafka.Tests.Support.Time;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Leases;
+namespace GitOpsKafka.Tests.Unit.Clients.Leases;
 
 /// <summary>Runs several replicas on a virtual clock. Every test also checks that no two of them work at once.</summary>
 public sealed class LeaderElectorTests

@@ -1,8 +1,8 @@
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Leases;
 using GitOpsKafka.Tests.Support.Time;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Leases;
+namespace GitOpsKafka.Tests.Unit.Clients.Leases;
 
 public sealed class LeaseSignalTests
 {

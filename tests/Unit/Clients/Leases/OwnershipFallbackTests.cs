@@ -1,14 +1,13 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Hosting;
 using GitOpsKafka.Tests.Support.Time;
 using GitOpsKafka.Worker.Consuming;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Leases;
+namespace GitOpsKafka.Tests.Unit.Clients.Leases;
 
 /// <summary>Checks which of two workers owns a cluster while they join and leave the consumer group.</summary>
 public sealed class OwnershipFallbackTests

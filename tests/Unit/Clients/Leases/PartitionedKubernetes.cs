@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Tests.Unit.Adapters.Leases;
+namespace GitOpsKafka.Tests.Unit.Clients.Leases;
 
 /// <summary>A client whose reads and writes a test can interrupt. Lists and watches keep working.</summary>
 internal sealed class PartitionedKubernetes(IKubernetesApi inner) : DelegatingKubernetesApi(inner)

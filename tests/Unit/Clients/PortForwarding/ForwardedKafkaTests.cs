@@ -2,20 +2,20 @@ using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Credentials;
-using GitOpsKafka.Tests.Unit.Adapters.Bus;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Bus.Reading;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.Kafka.Connections;
+using GitOpsKafka.Clients.PortForwarding;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Credentials;
+using GitOpsKafka.Tests.Unit.Clients.Bus;
+using GitOpsKafka.Worker.Clusters.Certificates;
 using Microsoft.Extensions.Logging.Abstractions;
 using ServerCa = GitOpsKafka.TestCluster.CertificateAuthority;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.PortForwarding;
+namespace GitOpsKafka.Tests.Unit.Clients.PortForwarding;
 
 /// <summary>Connects librdkafka and the built-in protocol client through a forwarded port.</summary>
 public sealed class ForwardedKafkaTests : IAsyncLifetime, IDisposable

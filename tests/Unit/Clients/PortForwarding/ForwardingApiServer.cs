@@ -1,20 +1,16 @@
-using System.Collections.Concurrent;
-using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Net.WebSockets;
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Adapters.Kubernetes.Access;
-using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes.Access;
+using GitOpsKafka.Clients.PortForwarding;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.PortForwarding;
+namespace GitOpsKafka.Tests.Unit.Clients.PortForwarding;
 
 /// <summary>
 /// An API server on loopback with the Services and pods of the namespace <c>streaming</c>. It forwards the ports of a

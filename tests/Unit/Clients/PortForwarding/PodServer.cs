@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.PortForwarding;
+namespace GitOpsKafka.Tests.Unit.Clients.PortForwarding;
 
 /// <summary>A TCP server on loopback that stands in for the process in a pod.</summary>
 internal sealed class PodServer : IDisposable

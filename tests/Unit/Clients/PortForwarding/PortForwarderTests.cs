@@ -1,24 +1,20 @@
 using System.Net;
 using System.Net.Sockets;
-using GitOpsKafka.Adapters.Connect;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kubernetes.Access;
-using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Connect;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kubernetes.Access;
+using GitOpsKafka.Clients.Network;
+using GitOpsKafka.Clients.PortForwarding;
+using GitOpsKafka.Clients.Registries;
+using GitOpsKafka.Core.Kinds.Connect;
+using GitOpsKafka.Core.Kinds.Karapace.Rendering;
+using GitOpsKafka.Tests.Unit.Clients.Kubernetes;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.PortForwarding;
+namespace GitOpsKafka.Tests.Unit.Clients.PortForwarding;
 
 public sealed class PortForwarderTests : IAsyncLifetime, IDisposable
 {

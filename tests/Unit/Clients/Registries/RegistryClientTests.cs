@@ -1,11 +1,8 @@
-using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Clients.Registries;
+using GitOpsKafka.Core.Kinds.Schemas;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Registries;
+namespace GitOpsKafka.Tests.Unit.Clients.Registries;
 
 /// <summary>Tests the registry client with responses of Karapace 6.2.0.</summary>
 public sealed class RegistryClientTests : IDisposable

@@ -1,14 +1,12 @@
 using System.Net;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Registries;
+using GitOpsKafka.Tests.Unit.Clients.Kubernetes;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Registries;
+namespace GitOpsKafka.Tests.Unit.Clients.Registries;
 
 public sealed class RegistryConnectionFactoryTests
 {

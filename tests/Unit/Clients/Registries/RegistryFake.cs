@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Registries;
+namespace GitOpsKafka.Tests.Unit.Clients.Registries;
 
 /// <summary>
 /// An HTTP handler that sends the responses that the test supplies and records the writes. Not thread-safe.

@@ -1,10 +1,8 @@
 using System.Net;
-using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Registries;
+using GitOpsKafka.Core.Kinds.Schemas;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Registries;
+namespace GitOpsKafka.Tests.Unit.Clients.Registries;
 
 /// <summary>Tests the responses of Confluent Schema Registry and Karapace that Apicurio does not give.</summary>
 public sealed class RegistryQueriesTests : IDisposable

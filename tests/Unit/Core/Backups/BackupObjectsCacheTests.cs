@@ -1,12 +1,9 @@
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Kinds.Backups.Status;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Backups;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
+using GitOpsKafka.Core.Kinds.Backups.Status;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Backups;
+namespace GitOpsKafka.Tests.Unit.Core.Backups;
 
 public sealed class BackupObjectsCacheTests
 {

@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Core.BackupProtocol;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Backups;
+namespace GitOpsKafka.Tests.Unit.Core.Backups;
 
 public sealed class NamePatternTests
 {

@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Kinds.Clusters.Scaling;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Balancing;
+namespace GitOpsKafka.Tests.Unit.Core.Balancing;
 
 /// <summary>Each broker has ten partitions of equal size, on its last volume. Sizes are in GiB.</summary>
 public sealed class AutoRebalanceTests

@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Balancing;
+namespace GitOpsKafka.Tests.Unit.Core.Balancing;
 
 public sealed class BalanceRequestTests
 {

@@ -1,7 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Balancing;
+namespace GitOpsKafka.Tests.Unit.Core.Balancing;
 
 /// <summary>Properties of the balancer that hold for every cluster and every request.</summary>
 public sealed class BalancerProperties

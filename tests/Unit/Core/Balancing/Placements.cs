@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Core.Balancing;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Balancing;
+namespace GitOpsKafka.Tests.Unit.Core.Balancing;
 
 /// <summary>
 /// Generates clusters to balance: even ones, as Kafka places the replicas of new topics, and uneven ones, as years of

@@ -1,8 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Balancing;
-using static GitOpsKafka.Tests.Unit.Platform.Balancing.Placements;
+using GitOpsKafka.Core.Balancing;
+using static GitOpsKafka.Tests.Unit.Core.Balancing.Placements;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Balancing;
+namespace GitOpsKafka.Tests.Unit.Core.Balancing;
 
 public sealed class ReplicationFactorPlannerTests
 {

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Balancing;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Balancing;
+namespace GitOpsKafka.Tests.Unit.Core.Balancing;
 
 public sealed class WriteRatesTests
 {

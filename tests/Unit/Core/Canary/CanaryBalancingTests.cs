@@ -1,7 +1,8 @@
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
+using GitOpsKafka.Core.Canary;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Canary;
+namespace GitOpsKafka.Tests.Unit.Core.Canary;
 
 public sealed class CanaryBalancingTests
 {

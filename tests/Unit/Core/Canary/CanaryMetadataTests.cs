@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Core.Canary;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Canary;
+namespace GitOpsKafka.Tests.Unit.Core.Canary;
 
 public sealed class CanaryMetadataTests
 {

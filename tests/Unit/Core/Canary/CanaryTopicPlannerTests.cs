@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Canary;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Canary;
+namespace GitOpsKafka.Tests.Unit.Core.Canary;
 
 public sealed class CanaryTopicPlannerTests
 {

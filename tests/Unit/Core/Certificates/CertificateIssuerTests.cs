@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
+namespace GitOpsKafka.Tests.Unit.Core.Certificates;
 
 public sealed class CertificateIssuerTests
 {

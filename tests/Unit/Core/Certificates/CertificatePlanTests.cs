@@ -1,8 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
+namespace GitOpsKafka.Tests.Unit.Core.Certificates;
 
 public sealed class CertificatePlanTests
 {
@@ -235,7 +234,7 @@ public sealed class CertificatePlanTests
     [Fact]
     public void CA_is_read_from_the_TLS_keys_of_a_cert_manager_Secret()
     {
-        var root = GitOpsKafka.Platform.Certificates.CertificateAuthority.Create(
+        var root = GitOpsKafka.Core.Certificates.CertificateAuthority.Create(
             "root",
             TimeSpan.FromDays(900),
             _harness.Now

@@ -1,15 +1,9 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
+namespace GitOpsKafka.Tests.Unit.Core.Certificates;
 
 public sealed class ClusterCertificatesTests
 {

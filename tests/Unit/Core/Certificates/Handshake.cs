@@ -1,12 +1,11 @@
-using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
+namespace GitOpsKafka.Tests.Unit.Core.Certificates;
 
 /// <summary>Performs a real mutual TLS 1.3 handshake over loopback, and sends one byte in each direction.</summary>
 internal static class Handshake

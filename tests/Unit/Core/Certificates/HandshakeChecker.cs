@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
+namespace GitOpsKafka.Tests.Unit.Core.Certificates;
 
 /// <summary>
 /// Checks that nodes and clients can complete TLS handshakes with each other while certificates change. Both kinds of

@@ -1,7 +1,7 @@
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
+namespace GitOpsKafka.Tests.Unit.Core.Certificates;
 
 /// <summary>Tests which parts of the chain of a user-provided cluster CA the nodes trust.</summary>
 public sealed class NodeTrustTests : IDisposable

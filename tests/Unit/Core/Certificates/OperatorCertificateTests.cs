@@ -1,9 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Credentials;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Credentials;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
+namespace GitOpsKafka.Tests.Unit.Core.Certificates;
 
 /// <summary>
 /// Tests the certificate with which the worker and the reconciler authenticate to nodes that use internal TLS.

@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Logins;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Credentials;
+namespace GitOpsKafka.Tests.Unit.Core.Credentials;
 
 public sealed class PasswordRevisionsTests
 {

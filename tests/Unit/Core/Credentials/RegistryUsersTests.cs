@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Credentials;
+namespace GitOpsKafka.Tests.Unit.Core.Credentials;
 
 public sealed class RegistryUsersTests
 {

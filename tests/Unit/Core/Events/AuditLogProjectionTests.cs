@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Tests.Support.Events;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Events;
+namespace GitOpsKafka.Tests.Unit.Core.Events;
 
 public sealed class AuditLogProjectionTests
 {

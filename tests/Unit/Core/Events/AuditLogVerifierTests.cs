@@ -1,8 +1,7 @@
 using CsCheck;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Tests.Support.Events;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Events;
+namespace GitOpsKafka.Tests.Unit.Core.Events;
 
 public sealed class AuditLogVerifierTests
 {

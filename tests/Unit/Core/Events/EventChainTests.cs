@@ -1,12 +1,7 @@
 using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Tests.Support.Events;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Events;
+namespace GitOpsKafka.Tests.Unit.Core.Events;
 
 public sealed class EventChainTests
 {

@@ -1,12 +1,8 @@
-using System.Text;
-using System.Text.Json;
 using CloudNative.CloudEvents;
 using CloudNative.CloudEvents.SystemTextJson;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Tests.Support.Events;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Events;
+namespace GitOpsKafka.Tests.Unit.Core.Events;
 
 public sealed class EventCodecTests
 {

@@ -1,8 +1,7 @@
 using CsCheck;
-using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Tests.Support.Events;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Events;
+namespace GitOpsKafka.Tests.Unit.Core.Events;
 
 /// <summary>
 /// Builds an event topic of three partitions with the events of a reconciler and a worker, in partition and offset

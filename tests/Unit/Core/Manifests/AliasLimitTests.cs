@@ -1,8 +1,6 @@
-using System.Text;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Manifests;
+namespace GitOpsKafka.Tests.Unit.Core.Manifests;
 
 public sealed class AliasLimitTests
 {

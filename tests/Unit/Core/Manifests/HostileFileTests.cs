@@ -1,8 +1,6 @@
 using System.Diagnostics;
-using System.Text;
-using GitOpsKafka.Platform.Manifests;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Manifests;
+namespace GitOpsKafka.Tests.Unit.Core.Manifests;
 
 public sealed class HostileFileTests
 {

@@ -1,9 +1,7 @@
-using System.Text;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Manifests;
+namespace GitOpsKafka.Tests.Unit.Core.Manifests;
 
 /// <summary>
 /// Checks that the parser reads YAML and JSON as kubectl does. The integration test KubectlAgreementTests compares the

@@ -1,9 +1,6 @@
-using System.Text;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Manifests;
+namespace GitOpsKafka.Tests.Unit.Core.Manifests;
 
 public sealed class ManifestParserTests
 {

@@ -1,7 +1,4 @@
-using System.Text;
-using GitOpsKafka.Platform.Manifests;
-
-namespace GitOpsKafka.Tests.Unit.Platform.Manifests;
+namespace GitOpsKafka.Tests.Unit.Core.Manifests;
 
 public sealed class UnquotedValueTests
 {

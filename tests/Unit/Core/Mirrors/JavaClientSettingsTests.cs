@@ -1,14 +1,10 @@
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Clients.Kafka.Connections;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Mirrors;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Mirrors;
+namespace GitOpsKafka.Tests.Unit.Core.Mirrors;
 
 public sealed class JavaClientSettingsTests
 {

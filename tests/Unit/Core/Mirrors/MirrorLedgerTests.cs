@@ -1,10 +1,8 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Kinds.Mirrors;
 using GitOpsKafka.Tests.Support.Rules;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Mirrors;
+namespace GitOpsKafka.Tests.Unit.Core.Mirrors;
 
 public sealed class MirrorLedgerTests
 {

@@ -1,14 +1,8 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Core.Kinds.Mirrors;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Mirrors;
+namespace GitOpsKafka.Tests.Unit.Core.Mirrors;
 
 public sealed class MirrorPlanningTests
 {

@@ -1,14 +1,8 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Mirrors;
 using GitOpsKafka.Tests.Support.Rules;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Mirrors;
+namespace GitOpsKafka.Tests.Unit.Core.Mirrors;
 
 public sealed class MirrorProgressTests
 {

@@ -1,13 +1,11 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Core.Kinds.Mirrors;
 using GitOpsKafka.Tests.Support.Rules;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Mirrors;
+namespace GitOpsKafka.Tests.Unit.Core.Mirrors;
 
 public sealed class MirrorSettingsTests
 {

@@ -1,8 +1,4 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-
-namespace GitOpsKafka.Tests.Unit.Platform.Objects;
+namespace GitOpsKafka.Tests.Unit.Core.Objects;
 
 public sealed class KubeObjectTests
 {

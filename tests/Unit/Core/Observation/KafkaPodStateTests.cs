@@ -1,8 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Observation;
+namespace GitOpsKafka.Tests.Unit.Core.Observation;
 
 public sealed class KafkaPodStateTests
 {

@@ -1,9 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 /// <summary>Tests which configuration changes a plan rates as data loss.</summary>
 public sealed class CleanupRiskTests

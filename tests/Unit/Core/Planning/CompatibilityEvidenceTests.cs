@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Resources;
-using static GitOpsKafka.Platform.Resources.SchemaCompatibility;
+using GitOpsKafka.Core.Kinds.Schemas;
+using static GitOpsKafka.Core.Resources.SchemaCompatibility;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 /// <summary>Tests what the results under one compatibility level prove about another level.</summary>
 public sealed class CompatibilityEvidenceTests

@@ -1,10 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Rendering;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 /// <summary>Tests which image the planner keeps for the download container.</summary>
 public sealed class DownloadImageTests

@@ -1,10 +1,6 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Servers;
-using static GitOpsKafka.Tests.Unit.Platform.Planning.ExternalWorld;
+using static GitOpsKafka.Tests.Unit.Core.Planning.ExternalWorld;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 /// <summary>The live cluster is ready and has the mode Observe.</summary>
 public sealed class ExternalPreviewTests

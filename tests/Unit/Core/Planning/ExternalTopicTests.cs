@@ -1,11 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Servers;
-using static GitOpsKafka.Tests.Unit.Platform.Planning.ExternalWorld;
+using static GitOpsKafka.Tests.Unit.Core.Planning.ExternalWorld;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 public sealed class ExternalTopicTests
 {

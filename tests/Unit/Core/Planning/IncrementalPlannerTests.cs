@@ -1,13 +1,7 @@
-using System.Text.Json.Nodes;
 using CsCheck;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Incremental;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Planning.Incremental;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 public sealed class IncrementalPlannerTests
 {

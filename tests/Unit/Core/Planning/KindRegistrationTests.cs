@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 public sealed class KindRegistrationTests
 {

@@ -1,8 +1,4 @@
-using System.Text;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 /// <summary>An unknown topic setting stands for any violation of a rule that a later release added.</summary>
 public sealed class LiveRatchetTests

@@ -1,7 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
+using GitOpsKafka.Core.Kinds.Clusters.Quotas;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 public sealed class ManagedQuotasTests
 {

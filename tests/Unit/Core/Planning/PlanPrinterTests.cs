@@ -1,7 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 public sealed class PlanPrinterTests
 {

@@ -1,8 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Quotas;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 public sealed class QuotaRisksTests
 {

@@ -1,8 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 /// <summary>Builds the objects that Kubernetes creates for a StatefulSet: ready pods and their PVCs.</summary>
 internal static class ReadyNodes

@@ -1,13 +1,8 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Tests.Support.Admission;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 /// <summary>Tests the risks that a plan and the webhook report without querying a server.</summary>
 public sealed class RiskTests

@@ -1,9 +1,6 @@
-using System.Globalization;
-using System.Text.Json;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 /// <summary>Tests the ratings of settings against the catalog that is generated from Kafka's ConfigDefs.</summary>
 public sealed class SettingCatalogRiskTests

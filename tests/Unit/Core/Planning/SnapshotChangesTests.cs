@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using CsCheck;
-using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 public sealed class SnapshotChangesTests
 {

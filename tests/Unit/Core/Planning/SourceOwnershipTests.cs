@@ -1,8 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 /// <summary>Tests two sources that one reconciler tracks. The first source owns the topics initially.</summary>
 public sealed class SourceOwnershipTests

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 /// <summary>Tests which risks a plan reports as unchecked.</summary>
 public sealed class UncheckedChangeTests

@@ -1,14 +1,7 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Karapace;
-using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Karapace;
+using GitOpsKafka.Core.Kinds.Karapace.Rendering;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+namespace GitOpsKafka.Tests.Unit.Core.Planning;
 
 internal sealed partial class World
 {

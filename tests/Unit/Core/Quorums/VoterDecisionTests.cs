@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Quorums;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Quorums;
+namespace GitOpsKafka.Tests.Unit.Core.Quorums;
 
 public sealed class VoterDecisionTests
 {

@@ -1,6 +1,6 @@
 using GitOpsKafka.Tests.Support.Rendering;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
+namespace GitOpsKafka.Tests.Unit.Core.Rendering;
 
 /// <summary>Runs the rendered start script of Connect workers in a real shell.</summary>
 public sealed class ConnectScriptTests

@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
 using GitOpsKafka.Tests.Support.Rendering;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
+namespace GitOpsKafka.Tests.Unit.Core.Rendering;
 
 public sealed class DisruptionBudgetTests
 {

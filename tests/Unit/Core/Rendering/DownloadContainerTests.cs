@@ -1,13 +1,9 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Core.Rendering;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using k8s;
 using k8s.Models;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
+namespace GitOpsKafka.Tests.Unit.Core.Rendering;
 
 /// <summary>Tests the init container that downloads the JMX exporter for brokers.</summary>
 public sealed class DownloadContainerTests

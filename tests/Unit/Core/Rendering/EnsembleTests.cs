@@ -1,11 +1,9 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
 using GitOpsKafka.Tests.Support.Rendering;
 using k8s;
 using k8s.Models;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
+namespace GitOpsKafka.Tests.Unit.Core.Rendering;
 
 /// <summary>Tests the rendering of ZooKeeper servers and of brokers in ZooKeeper mode.</summary>
 public sealed class EnsembleTests

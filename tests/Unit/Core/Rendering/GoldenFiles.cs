@@ -1,14 +1,10 @@
 using System.Runtime.CompilerServices;
 using System.Text.Encodings.Web;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Connect.Rendering;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Connect.Rendering;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
+namespace GitOpsKafka.Tests.Unit.Core.Rendering;
 
 /// <summary>
 /// Compares rendered objects with a folder of golden files. Set <c>UPDATE_GOLDEN=1</c> to regenerate the folder, then

@@ -1,9 +1,9 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Karapace.Rendering;
 using GitOpsKafka.Tests.Support.Rendering;
 using GitOpsKafka.Tests.Support.Rules;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
+namespace GitOpsKafka.Tests.Unit.Core.Rendering;
 
 /// <summary>Checks that neither the kubelet nor a script interprets text from a manifest.</summary>
 public sealed class LiteralTextTests

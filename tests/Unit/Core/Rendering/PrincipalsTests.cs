@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
+namespace GitOpsKafka.Tests.Unit.Core.Rendering;
 
 /// <summary>
 /// Tests how Kafka maps certificate subjects to principals. The integration tests check the same mapping with a real

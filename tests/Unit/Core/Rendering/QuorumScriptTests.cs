@@ -1,8 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Quorums;
 using GitOpsKafka.Tests.Support.Rendering;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
+namespace GitOpsKafka.Tests.Unit.Core.Rendering;
 
 /// <summary>Runs the start script of new nodes against a stub of Kafka's quorum tool.</summary>
 public sealed class QuorumScriptTests

@@ -1,10 +1,7 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
+namespace GitOpsKafka.Tests.Unit.Core.Rendering;
 
 /// <summary>Who may call a REST proxy, a schema registry and the API of Connect workers.</summary>
 public sealed class ServiceAccessTests

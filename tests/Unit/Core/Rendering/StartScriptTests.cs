@@ -1,9 +1,9 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Migration;
-using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Migration;
+using GitOpsKafka.Core.Kinds.Clusters.Quorums;
 using GitOpsKafka.Tests.Support.Rendering;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
+namespace GitOpsKafka.Tests.Unit.Core.Rendering;
 
 /// <summary>Runs the rendered start script in a real shell.</summary>
 public sealed class StartScriptTests

@@ -1,9 +1,7 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
+namespace GitOpsKafka.Tests.Unit.Core.Rendering;
 
 public sealed class TieringTimeoutTests
 {

@@ -1,6 +1,6 @@
 using GitOpsKafka.Tests.Support.Rendering;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
+namespace GitOpsKafka.Tests.Unit.Core.Rendering;
 
 /// <summary>Runs the start script of a node whose volume 0 is being replaced by volume 1.</summary>
 public sealed class VolumeScriptTests

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Resources;
+namespace GitOpsKafka.Tests.Unit.Core.Resources;
 
 public sealed class GoDurationTests
 {

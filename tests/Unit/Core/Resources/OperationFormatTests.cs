@@ -1,11 +1,8 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Core.Kinds.Groups;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Resources;
+namespace GitOpsKafka.Tests.Unit.Core.Resources;
 
 /// <summary>Records keep these values forever. Each is a prefix of the SHA-256 of canonical JSON.</summary>
 public sealed class OperationFormatTests

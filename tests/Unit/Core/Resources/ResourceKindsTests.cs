@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Tests.Unit.Platform.Resources;
+namespace GitOpsKafka.Tests.Unit.Core.Resources;
 
 public sealed class ResourceKindsTests
 {

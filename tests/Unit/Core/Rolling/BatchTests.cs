@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rolling;
+namespace GitOpsKafka.Tests.Unit.Core.Rolling;
 
 /// <summary>
 /// Tests restart batches with six brokers in the racks a, b, c, a, b, c. Each partition has one replica in each rack.

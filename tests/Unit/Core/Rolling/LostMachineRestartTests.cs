@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rolling;
+namespace GitOpsKafka.Tests.Unit.Core.Rolling;
 
 /// <summary>The machine of broker 2 and of the last controller is lost.</summary>
 public sealed class LostMachineRestartTests

@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rolling;
+namespace GitOpsKafka.Tests.Unit.Core.Rolling;
 
 /// <summary>Builds rolling restart states for a cluster named <c>orders</c> whose nodes need a restart.</summary>
 internal static class RollingRestartSamples

@@ -1,7 +1,7 @@
-using GitOpsKafka.Platform.Gating;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Core.Gating;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rolling;
+namespace GitOpsKafka.Tests.Unit.Core.Rolling;
 
 public sealed class ShutdownDecisionTests
 {

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Tests.Unit.Platform.Rolling;
+namespace GitOpsKafka.Tests.Unit.Core.Rolling;
 
 /// <summary>
 /// Tests rolling restarts with brokers that do not respond while Kafka still counts their replicas as in sync.

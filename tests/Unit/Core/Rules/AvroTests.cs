@@ -1,9 +1,9 @@
 using CsCheck;
-using GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
+using GitOpsKafka.Core.Kinds.Schemas.Rules.Avro;
 using GitOpsKafka.Tests.Support.Rules;
 using static GitOpsKafka.Tests.Support.Rules.RegistrySamples;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rules;
+namespace GitOpsKafka.Tests.Unit.Core.Rules;
 
 public sealed class AvroTests
 {

@@ -1,10 +1,7 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Platform.Manifests;
+using GitOpsKafka.Tests.Unit.Core.Manifests;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rules;
+namespace GitOpsKafka.Tests.Unit.Core.Rules;
 
 /// <summary>
 /// Reads the manifests in <c>docs/examples</c>. There is one for each kind, and together they form one platform.

@@ -1,14 +1,14 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Schemas;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Tests.Support.Rules;
 using static GitOpsKafka.Tests.Support.Rules.ConnectorSamples;
 using static GitOpsKafka.Tests.Support.Rules.ConnectSamples;
 using static GitOpsKafka.Tests.Support.Rules.Samples;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rules;
+namespace GitOpsKafka.Tests.Unit.Core.Rules;
 
 /// <summary>Tests valid writes that a rule could easily report by mistake.</summary>
 public sealed class FalsePositiveTests

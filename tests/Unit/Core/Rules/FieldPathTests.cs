@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Tests.Unit.Platform.Rules;
+namespace GitOpsKafka.Tests.Unit.Core.Rules;
 
 public sealed class FieldPathTests
 {

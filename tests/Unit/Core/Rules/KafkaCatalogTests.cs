@@ -1,11 +1,9 @@
-using GitOpsKafka.Platform.Kinds.Users.Rules;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Users.Rules;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 using GitOpsKafka.Tests.Support.Rules;
 using static GitOpsKafka.Tests.Support.Rules.Samples;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rules;
+namespace GitOpsKafka.Tests.Unit.Core.Rules;
 
 /// <summary>Tests which Kafka releases are accepted, and which catalog validates their configuration.</summary>
 public sealed class KafkaCatalogTests

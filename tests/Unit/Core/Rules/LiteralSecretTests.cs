@@ -1,9 +1,8 @@
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 using GitOpsKafka.Tests.Support.Rules;
 using static GitOpsKafka.Tests.Support.Rules.Samples;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rules;
+namespace GitOpsKafka.Tests.Unit.Core.Rules;
 
 public sealed class LiteralSecretTests
 {

@@ -1,10 +1,6 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Tests.Unit.Platform.Schemas;
+using GitOpsKafka.Tests.Unit.Core.Schemas;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rules;
+namespace GitOpsKafka.Tests.Unit.Core.Rules;
 
 /// <summary>
 /// The rules also run on manifests that violate the schema, so that the author sees all problems together. They must

@@ -1,10 +1,8 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters;
 using GitOpsKafka.Tests.Support.Rules;
 using static GitOpsKafka.Tests.Support.Rules.Samples;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rules;
+namespace GitOpsKafka.Tests.Unit.Core.Rules;
 
 /// <summary>
 /// Tests rule GEN-101 against every control of the baseline Pod Security Standard:

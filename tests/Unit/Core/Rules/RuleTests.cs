@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Tests.Support.Rules;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rules;
+namespace GitOpsKafka.Tests.Unit.Core.Rules;
 
 public sealed class RuleTests
 {

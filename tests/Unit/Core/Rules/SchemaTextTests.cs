@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
-using GitOpsKafka.Platform.Kinds.Schemas.Rules;
+using GitOpsKafka.Core.Kinds.Schemas.Rules;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rules;
+namespace GitOpsKafka.Tests.Unit.Core.Rules;
 
 public sealed class SchemaTextTests
 {

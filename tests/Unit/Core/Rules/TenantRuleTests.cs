@@ -1,12 +1,9 @@
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Topics;
 using GitOpsKafka.Tests.Support.Rules;
 using static GitOpsKafka.Tests.Support.Rules.Samples;
 using static GitOpsKafka.Tests.Support.Rules.TenantSamples;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rules;
+namespace GitOpsKafka.Tests.Unit.Core.Rules;
 
 public sealed class TenantRuleTests
 {

@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Scaling;
+namespace GitOpsKafka.Tests.Unit.Core.Scaling;
 
 /// <summary>Tests replication factor changes for a topic with one partition in a cluster of three brokers.</summary>
 public sealed class ReplicationStepTests

@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Scaling;
+namespace GitOpsKafka.Tests.Unit.Core.Scaling;
 
 public sealed class ScalePlanTests
 {

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Scaling;
+namespace GitOpsKafka.Tests.Unit.Core.Scaling;
 
 public sealed class TopicReplicasTests
 {

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Tests.Unit.Platform.Schemas;
+namespace GitOpsKafka.Tests.Unit.Core.Schemas;
 
 /// <summary>Provides the names of all kinds as theory data.</summary>
 internal static class AllKinds

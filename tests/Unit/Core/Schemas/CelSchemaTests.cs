@@ -1,10 +1,7 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.CrdSchemas;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Schemas;
+namespace GitOpsKafka.Tests.Unit.Core.Schemas;
 
 public sealed class CelSchemaTests
 {

@@ -1,9 +1,6 @@
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Schemas;
+namespace GitOpsKafka.Tests.Unit.Core.Schemas;
 
 public sealed class CrdFileTests
 {

@@ -1,8 +1,7 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.CrdSchemas;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Schemas;
+namespace GitOpsKafka.Tests.Unit.Core.Schemas;
 
 /// <summary>
 /// Tests how the reference pages describe fields and rules. <see cref="CrdFileTests"/> checks that the committed pages

@@ -1,12 +1,9 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.CrdSchemas;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.CrdSchemas;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Users;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Schemas;
+namespace GitOpsKafka.Tests.Unit.Core.Schemas;
 
 public sealed class KindSchemaTests
 {

@@ -1,8 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Tests.Unit.Platform.Schemas;
+namespace GitOpsKafka.Tests.Unit.Core.Schemas;
 
 public sealed class SchemaCheckTests
 {

@@ -1,10 +1,7 @@
-using System.Text;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
+using GitOpsKafka.Core.Sla;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Sla;
+namespace GitOpsKafka.Tests.Unit.Core.Sla;
 
 public sealed class ErrorBudgetTests
 {

@@ -1,11 +1,8 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Sla;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Sla;
+namespace GitOpsKafka.Tests.Unit.Core.Sla;
 
 public sealed class SlaHistoryTests
 {

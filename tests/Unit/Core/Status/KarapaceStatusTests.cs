@@ -1,14 +1,9 @@
-using GitOpsKafka.Platform.Kinds.Karapace;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Status;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Karapace;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Schemas;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Status;
+namespace GitOpsKafka.Tests.Unit.Core.Status;
 
 /// <summary>Tests the status of a schema registry with two pods. REST proxies behave the same way.</summary>
 public sealed class KarapaceStatusTests

@@ -1,11 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Tests.Unit.Platform.Status;
+namespace GitOpsKafka.Tests.Unit.Core.Status;
 
 /// <summary>The statuses have the form in which Kubernetes reports them. Every pod was created at 10:00.</summary>
 public sealed class PodProblemsTests

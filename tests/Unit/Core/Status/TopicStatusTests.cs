@@ -1,10 +1,8 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Status;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Core.Identity;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Status;
+namespace GitOpsKafka.Tests.Unit.Core.Status;
 
 public sealed class TopicStatusTests
 {

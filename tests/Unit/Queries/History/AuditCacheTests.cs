@@ -1,7 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Feed;
@@ -9,9 +6,8 @@ using GitOpsKafka.Queries.History.Index;
 using GitOpsKafka.Queries.History.Verification;
 using GitOpsKafka.Queries.Live;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Events;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Unit.Core.Events;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Logging.Abstractions;
 using static GitOpsKafka.Tests.Support.Events.HistoryLog;

@@ -1,12 +1,12 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Clients.Bus.Reading;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Feed;
 using GitOpsKafka.Queries.Live;
 using GitOpsKafka.Tests.Support.Events;
-using GitOpsKafka.Tests.Unit.Adapters.Bus;
+using GitOpsKafka.Tests.Unit.Clients.Bus;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Unit.Queries.History;

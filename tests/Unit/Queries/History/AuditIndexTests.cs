@@ -1,6 +1,4 @@
 using CsCheck;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History;
@@ -8,7 +6,7 @@ using GitOpsKafka.Queries.History.Index;
 using GitOpsKafka.Queries.Live;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Events;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Unit.Core.Events;
 using static GitOpsKafka.Tests.Support.Events.HistoryLog;
 
 namespace GitOpsKafka.Tests.Unit.Queries.History;

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
-using GitOpsKafka.Adapters.AuditCheckpoints;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.AuditCheckpoints;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Verification;

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Clients.Bus;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History.Feed;
 using GitOpsKafka.Tests.Unit.Cli;

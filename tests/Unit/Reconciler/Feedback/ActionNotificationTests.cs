@@ -1,9 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Loop;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Feedback;

@@ -1,8 +1,7 @@
-using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Tests.Support.Git;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Feedback;

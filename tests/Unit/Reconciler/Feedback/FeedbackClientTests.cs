@@ -1,8 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Reconciler.Feedback;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Time.Testing;
 

@@ -1,12 +1,7 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Tests.Support.Git;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Reconciler.Git;
 using GitOpsKafka.Tests.Unit.Reconciler.Sources;
 

@@ -1,13 +1,8 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Loop;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using Microsoft.Extensions.Time.Testing;
-using static GitOpsKafka.Tests.Unit.Platform.Planning.ExternalWorld;
+using static GitOpsKafka.Tests.Unit.Core.Planning.ExternalWorld;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Feedback;
 

@@ -1,8 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Loop;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Feedback;

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Reconciler.Feedback;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Feedback;

@@ -1,4 +1,3 @@
-using System.Text;
 using GitOpsKafka.Tests.Support.Git;
 using static GitOpsKafka.Tests.Support.Git.SampleRepository;
 

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Git;
 using static GitOpsKafka.Tests.Support.Git.SampleRepository;

@@ -1,6 +1,5 @@
 using System.Formats.Tar;
 using System.IO.Compression;
-using System.Text;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Rendering;
 using GitOpsKafka.Tests.Support.Git;

@@ -1,6 +1,4 @@
-using System.Text;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Schemas;
 using GitOpsKafka.Tests.Support.Git;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Files;

@@ -1,7 +1,6 @@
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Kinds.Sources.Rules;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Core.Kinds.Sources;
+using GitOpsKafka.Core.Kinds.Sources.Rules;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Sources;
 

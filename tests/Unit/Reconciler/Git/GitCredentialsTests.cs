@@ -1,6 +1,5 @@
-using System.Text;
-using GitOpsKafka.Adapters.Git;
-using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Clients.Git;
+using GitOpsKafka.Reconciler.Git.Fetching;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 

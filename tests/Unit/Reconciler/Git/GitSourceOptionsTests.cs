@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Git;
+using GitOpsKafka.Clients.Git;
 using GitOpsKafka.Reconciler.Git;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,4 +1,3 @@
-using System.Text;
 using GitOpsKafka.Reconciler.Files;
 using LibGit2Sharp;
 

@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Tests.Unit.Cli;
-using GitOpsKafka.Tests.Unit.Platform.Manifests;
+using GitOpsKafka.Tests.Unit.Core.Manifests;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 

@@ -1,7 +1,7 @@
-using System.Text;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Tests.Support.Git;
 using LibGit2Sharp;
+using Commit = LibGit2Sharp.Commit;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 

@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Git.History;
 using GitOpsKafka.Tests.Support.Git;
 using Microsoft.Extensions.Options;
 

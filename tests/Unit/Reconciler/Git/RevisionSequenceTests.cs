@@ -1,4 +1,4 @@
-using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Reconciler.Git.History;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 

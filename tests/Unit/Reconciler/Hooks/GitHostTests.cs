@@ -1,8 +1,5 @@
 using System.Security.Cryptography;
-using System.Text;
-using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Reconciler.Hooks;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Hooks;

@@ -1,6 +1,5 @@
 using System.IO.Pipelines;
 using System.Security.Cryptography;
-using System.Text;
 using GitOpsKafka.Reconciler.Hooks;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Tests.Support.Git;

@@ -1,5 +1,4 @@
 using System.IO.Pipelines;
-using System.Text;
 using GitOpsKafka.Reconciler.Hooks;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Hooks;

@@ -1,11 +1,8 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Tests.Support.Git;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;
 

@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
 using System.Threading.Channels;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Reconciler.Git.History;
 using GitOpsKafka.Reconciler.Loop;
-using GitOpsKafka.Simulation.Kubernetes;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;

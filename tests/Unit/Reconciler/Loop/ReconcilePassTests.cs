@@ -1,11 +1,7 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Bus.Publishing;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Tests.Support.Git;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;

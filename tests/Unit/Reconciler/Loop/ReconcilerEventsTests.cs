@@ -1,9 +1,6 @@
-using System.Text;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Reconciler.Loop;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;
 

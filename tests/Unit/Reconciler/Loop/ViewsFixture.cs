@@ -1,22 +1,15 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Observers;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Observers;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
+using GitOpsKafka.Core.Kinds.Schemas;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Reconciler.Loop;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using Microsoft.Extensions.Logging;
 using Snapshot = System.Collections.Immutable.ImmutableDictionary<
-    GitOpsKafka.Platform.Objects.ObjectKey,
-    GitOpsKafka.Platform.Objects.KubeObject
+    GitOpsKafka.Core.Objects.ObjectKey,
+    GitOpsKafka.Core.Objects.KubeObject
 >;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;

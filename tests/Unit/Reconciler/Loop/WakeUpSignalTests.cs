@@ -1,5 +1,5 @@
 using GitOpsKafka.Reconciler.Loop;
-using GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
+using GitOpsKafka.Tests.Unit.Clients.Kubernetes;
 using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;

@@ -1,7 +1,4 @@
-using System.Collections.Concurrent;
 using System.Threading.Channels;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Sources;
 

@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Core.Kinds.Sources;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Tests.Unit.Reconciler.Git;

@@ -1,10 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Topics;
 using GitOpsKafka.Reconciler.Hooks;
 using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Tests.Unit.Reconciler.Git;

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Sources;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Sources;

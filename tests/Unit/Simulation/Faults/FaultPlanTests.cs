@@ -1,6 +1,5 @@
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Time;
 using GitOpsKafka.Tests.Support.Faults;
 using GitOpsKafka.Tests.Support.Time;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;

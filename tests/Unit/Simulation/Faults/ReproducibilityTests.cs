@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Cli.Simulation.Time;
 using GitOpsKafka.Tests.Support.Faults;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;

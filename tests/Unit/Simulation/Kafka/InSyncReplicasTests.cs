@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Rendering;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 

@@ -1,4 +1,3 @@
-using GitOpsKafka.Contracts;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 

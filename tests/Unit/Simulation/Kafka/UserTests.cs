@@ -1,6 +1,3 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 

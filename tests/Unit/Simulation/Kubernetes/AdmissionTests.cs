@@ -1,7 +1,4 @@
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Support.Time;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 

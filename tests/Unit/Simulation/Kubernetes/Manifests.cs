@@ -1,7 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Unit.Simulation.Kubernetes;
 
 /// <summary>Builds objects like those that GitOpsKafka applies.</summary>

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Objects;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
 namespace GitOpsKafka.Tests.Unit.Simulation.Nodes;

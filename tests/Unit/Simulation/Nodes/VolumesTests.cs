@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
 namespace GitOpsKafka.Tests.Unit.Simulation.Nodes;

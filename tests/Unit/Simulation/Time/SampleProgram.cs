@@ -1,5 +1,5 @@
 using System.Threading.Channels;
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Cli.Simulation.Time;
 using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Unit.Simulation.Time;

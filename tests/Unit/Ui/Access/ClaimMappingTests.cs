@@ -1,5 +1,4 @@
 using System.Buffers.Text;
-using System.Text;
 using GitOpsKafka.Ui.Login;
 using Microsoft.Extensions.Options;
 

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Unit.Ui.Access;
 
 /// <summary>The requests with which <see cref="LeakTests"/> examines each route. A new route must be added here.</summary>

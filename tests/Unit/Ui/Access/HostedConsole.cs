@@ -1,8 +1,8 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kafka;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Hosting;
+using GitOpsKafka.Clients.Kubernetes;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Consoles;
 using GitOpsKafka.Tests.Support.Git;

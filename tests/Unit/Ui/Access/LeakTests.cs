@@ -1,8 +1,5 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Feed;

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Security.Cryptography;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Clients.Hosting;
 using GitOpsKafka.Tests.Support.Consoles;
 using GitOpsKafka.Ui.Hosting;
 using Microsoft.AspNetCore.Builder;

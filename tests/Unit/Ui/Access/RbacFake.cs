@@ -1,7 +1,5 @@
-using System.Collections.Concurrent;
 using System.Net;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kubernetes;
 
 namespace GitOpsKafka.Tests.Unit.Ui.Access;
 

@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Tests.Support.Events;
 using GitOpsKafka.Tests.Unit.Cli;

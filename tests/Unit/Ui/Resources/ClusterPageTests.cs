@@ -1,7 +1,5 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Sla;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Live;

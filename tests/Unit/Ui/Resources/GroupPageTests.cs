@@ -1,4 +1,4 @@
-using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka;
 using GitOpsKafka.Ui;
 
 namespace GitOpsKafka.Tests.Unit.Ui.Resources;

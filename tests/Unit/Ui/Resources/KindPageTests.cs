@@ -1,8 +1,4 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Queries.Access;
 
 namespace GitOpsKafka.Tests.Unit.Ui.Resources;

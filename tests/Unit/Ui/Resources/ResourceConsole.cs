@@ -1,20 +1,15 @@
 using System.Net;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
-using GitOpsKafka.Adapters.Lag;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Clients.Lag;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Groups;
 using GitOpsKafka.Queries.KafkaState;
 using GitOpsKafka.Queries.Sla;
-using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Ui.Pages.Resources;
 using Microsoft.Extensions.DependencyInjection;
 

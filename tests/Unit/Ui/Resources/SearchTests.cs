@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Tests.Support.Events;

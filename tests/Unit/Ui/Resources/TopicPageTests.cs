@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Tests.Support.Events;

@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
 using System.Net;
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
 
 namespace GitOpsKafka.Tests.Unit.Webhook.Certificates;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 using GitOpsKafka.Webhook;
 using GitOpsKafka.Webhook.Certificates;
 using GitOpsKafka.Webhook.Certificates.SelfManaged;

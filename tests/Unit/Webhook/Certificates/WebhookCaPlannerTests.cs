@@ -1,5 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 using GitOpsKafka.Webhook.Certificates.SelfManaged;
 
 namespace GitOpsKafka.Tests.Unit.Webhook.Certificates;

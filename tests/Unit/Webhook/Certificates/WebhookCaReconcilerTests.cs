@@ -1,5 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 
 namespace GitOpsKafka.Tests.Unit.Webhook.Certificates;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
 
 namespace GitOpsKafka.Tests.Unit.Webhook.Certificates;
 

@@ -1,9 +1,7 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Clients.Bus.Delivering;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+namespace GitOpsKafka.Tests.Unit.Worker.Applying;
 
 /// <summary>Eight changes already wait for a Kafka cluster that is down.</summary>
 public sealed class DependencyWaitTests

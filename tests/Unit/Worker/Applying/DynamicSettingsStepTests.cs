@@ -1,10 +1,6 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Tests.Support.Workers;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+namespace GitOpsKafka.Tests.Unit.Worker.Applying;
 
 public sealed class DynamicSettingsStepTests
 {

@@ -1,9 +1,6 @@
 using System.Security.Cryptography;
-using System.Text;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Leases;
 using GitOpsKafka.Queries.Sources;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.AuditCheckpoints;
@@ -15,7 +12,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+namespace GitOpsKafka.Tests.Unit.Worker.Applying;
 
 /// <summary>Tests the writers of the installation's state with objects that someone else created.</summary>
 public sealed class InstallationOwnershipTests : CheckpointTestBase

@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Tests.Support.Workers;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+namespace GitOpsKafka.Tests.Unit.Worker.Applying;
 
 /// <summary>
 /// Wraps an API server and calls the test before and after each write. The callbacks may throw. Status updates and

@@ -1,10 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+namespace GitOpsKafka.Tests.Unit.Worker.Applying;
 
 /// <summary>Wraps Kafka clusters so that the replicas on broker 2 are out of sync until a given time.</summary>
 /// <param name="isCatchingUp">

@@ -1,15 +1,11 @@
-using System.Text;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Certificates;
 using GitOpsKafka.Tests.Support.Workers;
+using GitOpsKafka.Worker.Writes;
 using Microsoft.Extensions.Time.Testing;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+namespace GitOpsKafka.Tests.Unit.Worker.Applying;
 
 public sealed class NameConflictTests
 {

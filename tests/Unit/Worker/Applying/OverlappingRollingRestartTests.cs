@@ -1,9 +1,7 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Core.Rendering;
 using GitOpsKafka.Tests.Support.Workers;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+namespace GitOpsKafka.Tests.Unit.Worker.Applying;
 
 /// <summary>
 /// Tests changes to a cluster on which another worker has started a rolling restart or is still running one.

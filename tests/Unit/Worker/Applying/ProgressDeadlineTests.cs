@@ -1,7 +1,6 @@
-using GitOpsKafka.Controllers.Runner;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+namespace GitOpsKafka.Tests.Unit.Worker.Applying;
 
 /// <summary>Each poll takes one second.</summary>
 public sealed class ProgressDeadlineTests

@@ -1,13 +1,8 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Configuration;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
 using GitOpsKafka.Tests.Support.Workers;
+using GitOpsKafka.Worker.Clusters.Configuration;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+namespace GitOpsKafka.Tests.Unit.Worker.Applying;
 
 public sealed class SettingValidationStepTests
 {

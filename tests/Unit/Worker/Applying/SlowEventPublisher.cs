@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+namespace GitOpsKafka.Tests.Unit.Worker.Applying;
 
 /// <summary>
 /// An event publisher that discards all events. It blocks progress events until the test releases them.

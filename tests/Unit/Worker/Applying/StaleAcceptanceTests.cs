@@ -1,12 +1,10 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Policies;
 using GitOpsKafka.Tests.Support.Workers;
 using Microsoft.Extensions.Time.Testing;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+namespace GitOpsKafka.Tests.Unit.Worker.Applying;
 
 public sealed class StaleAcceptanceTests
 {

@@ -1,12 +1,9 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+namespace GitOpsKafka.Tests.Unit.Worker.Applying;
 
 public sealed class StatusRecordTests
 {

@@ -1,14 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+namespace GitOpsKafka.Tests.Unit.Worker.Applying;
 
 public sealed class TopicSizeTests
 {

@@ -1,10 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+namespace GitOpsKafka.Tests.Unit.Worker.Applying;
 
 /// <summary>A fake Kafka that supports only topic operations and serves the same topics for every cluster.</summary>
 internal sealed class TopicsOnlyKafka : KafkaAdminStub, IKafkaAdminProvider

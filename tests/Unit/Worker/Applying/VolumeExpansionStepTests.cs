@@ -1,16 +1,11 @@
-using System.Collections.Immutable;
 using System.Net;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+namespace GitOpsKafka.Tests.Unit.Worker.Applying;
 
 public sealed class VolumeExpansionStepTests
 {

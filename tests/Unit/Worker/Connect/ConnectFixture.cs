@@ -1,17 +1,13 @@
-using GitOpsKafka.Controllers.Connect;
-using GitOpsKafka.Controllers.Connectors;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Connect;
+using GitOpsKafka.Cli.Simulation.Connect;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using GitOpsKafka.Worker.Connect;
+using GitOpsKafka.Worker.Connectors;
 using Microsoft.Extensions.DependencyInjection;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Connect;
+namespace GitOpsKafka.Tests.Unit.Worker.Connect;
 
 /// <summary>
 /// A simulated platform with a KafkaCluster and Kafka Connect pods, and the GitOpsKafka workers that manage them.
@@ -63,7 +59,7 @@ internal sealed class ConnectFixture
     )
     {
         await using var services = CreateServices(
-                new GitOpsKafka.Tests.Unit.Controllers.Applying.InterceptingKubernetesApi(_platform.Api, onWrite, null)
+                new Tests.Unit.Worker.Applying.InterceptingKubernetesApi(_platform.Api, onWrite, null)
                 {
                     Mutate = rewrite ?? (written => written),
                 }

@@ -1,12 +1,9 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Connect.Rendering;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Kinds.Connect.Rendering;
+using GitOpsKafka.Core.Kinds.Connectors;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Connect;
+namespace GitOpsKafka.Tests.Unit.Worker.Connect;
 
 public sealed class ConnectLifecycleTests
 {

@@ -1,8 +1,7 @@
-using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Connect;
+namespace GitOpsKafka.Tests.Unit.Worker.Connect;
 
 public sealed class ConnectRejectionTests
 {

@@ -1,21 +1,16 @@
 using System.Net;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Approvals;
-using GitOpsKafka.Controllers.Mirrors;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Kinds.Mirrors;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Mirrors;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Mirrors;
+using GitOpsKafka.Tests.Unit.Core.Planning;
+using GitOpsKafka.Worker.Approvals;
+using GitOpsKafka.Worker.Mirrors;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Mirrors;
+namespace GitOpsKafka.Tests.Unit.Worker.Mirrors;
 
 /// <summary>Tests that gaps and their events survive restarts and failed writes.</summary>
 public sealed class MirrorGapTrackerTests : IAsyncLifetime, IKafkaAdminProvider

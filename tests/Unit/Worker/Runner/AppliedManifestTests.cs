@@ -1,9 +1,7 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
+namespace GitOpsKafka.Tests.Unit.Worker.Runner;
 
 /// <summary>
 /// Tests the record in <c>status.lastApplied</c>, which a crash or a restore can separate from its manifest.

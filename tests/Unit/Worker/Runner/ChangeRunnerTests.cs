@@ -1,14 +1,9 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
+namespace GitOpsKafka.Tests.Unit.Worker.Runner;
 
 /// <summary>Tests the waiting, retries and deadlines that the runner provides to any controller.</summary>
 public sealed class ChangeRunnerTests

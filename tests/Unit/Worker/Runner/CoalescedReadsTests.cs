@@ -1,7 +1,6 @@
-using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
+namespace GitOpsKafka.Tests.Unit.Worker.Runner;
 
 public sealed class CoalescedReadsTests
 {

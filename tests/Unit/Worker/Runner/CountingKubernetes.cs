@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-
-namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
+namespace GitOpsKafka.Tests.Unit.Worker.Runner;
 
 /// <summary>Counts the requests by verb and kind, and gives each one a latency. Not thread-safe.</summary>
 internal sealed class CountingKubernetes(IKubernetesApi inner, TimeProvider time) : DelegatingKubernetesApi(inner)

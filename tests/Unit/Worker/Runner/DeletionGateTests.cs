@@ -1,17 +1,10 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 using GitOpsKafka.Tests.Support.Workers;
+using GitOpsKafka.Worker.Deletions;
+using GitOpsKafka.Worker.Writes;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
+namespace GitOpsKafka.Tests.Unit.Worker.Runner;
 
 /// <summary>Acts as a kind that uses the worker's clients to destroy what Git has not removed.</summary>
 public sealed class DeletionGateTests

@@ -1,15 +1,10 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Clients.Leases;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
+using GitOpsKafka.Worker.Deletions;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
+namespace GitOpsKafka.Tests.Unit.Worker.Runner;
 
 /// <summary>Delivers events of a former leader to a worker, as a spool does that drains late.</summary>
 public sealed class FencingTests

@@ -1,10 +1,7 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
+namespace GitOpsKafka.Tests.Unit.Worker.Runner;
 
 public sealed class HoldGuardTests
 {

@@ -1,17 +1,13 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Users;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using GitOpsKafka.Worker.Users;
+using GitOpsKafka.Worker.Writes;
 using Microsoft.Extensions.DependencyInjection;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
+namespace GitOpsKafka.Tests.Unit.Worker.Runner;
 
 /// <summary>Sends requests straight to a worker, as if neither the webhook nor the planner had checked them.</summary>
 public sealed class TenantGuardTests
@@ -158,12 +154,7 @@ public sealed class TenantGuardTests
         Run(async worker =>
         {
             Assert.IsType<Outcome.Applied>(await worker.ApplyAsync(ChangeRequests.Of(Web), Web));
-            await _platform.Orders.SetPasswordAsync(
-                nameInStatus,
-                GitOpsKafka.Contracts.Password.Create(),
-                4096,
-                default
-            );
+            await _platform.Orders.SetPasswordAsync(nameInStatus, Password.Create(), 4096, default);
             await _platform.Api.SetStatusAsync(Web.Manifest.Key, $$"""{"userName": "{{nameInStatus}}"}""", "kubectl");
             await ShareAsync(grant);
             await _platform.Api.DeleteConfirmedAsync(Web.Manifest.Key);

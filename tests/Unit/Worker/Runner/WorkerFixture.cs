@@ -1,17 +1,12 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Controllers.Teardowns;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using GitOpsKafka.Tests.Unit.Worker.Clusters.Teardowns;
 using Microsoft.Extensions.DependencyInjection;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
+namespace GitOpsKafka.Tests.Unit.Worker.Runner;
 
 /// <summary>A simulated cluster and one worker whose watch caches are running.</summary>
 internal sealed class WorkerFixture : IEventPublisher

@@ -1,14 +1,11 @@
 using System.Net;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Tests.Support.Workers;
+using GitOpsKafka.Worker.Scheduling;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Scheduling;
+namespace GitOpsKafka.Tests.Unit.Worker.Scheduling;
 
 public sealed class WorkQueueTests
 {

@@ -1,16 +1,10 @@
-using System.Text.Json;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Karapace;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Controllers.Runner;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
+using GitOpsKafka.Tests.Unit.Worker.Runner;
+using GitOpsKafka.Worker.Karapace;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Registries;
+namespace GitOpsKafka.Tests.Unit.Worker.Schemas;
 
 /// <summary>Tests a change of the compatibility level while the registry does not respond.</summary>
 public sealed class PendingCompatibilityTests

@@ -1,11 +1,9 @@
-using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Observers.Schemas;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Tests.Unit.Adapters.Registries;
+using GitOpsKafka.Clients.Observers.Schemas;
+using GitOpsKafka.Clients.Registries;
+using GitOpsKafka.Core.Kinds.Schemas;
+using GitOpsKafka.Tests.Unit.Clients.Registries;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Registries;
+namespace GitOpsKafka.Tests.Unit.Worker.Schemas;
 
 /// <summary>Tests how deleted IDs differ from lost ones. A request without a response fails a test.</summary>
 public sealed class SchemaIdCheckerTests : IDisposable

@@ -1,8 +1,6 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Status;
+namespace GitOpsKafka.Tests.Unit.Worker.Status;
 
 /// <summary>A Kubernetes API whose lists and watches omit one pod, as if it were never created.</summary>
 internal sealed class MissingPodKubernetes(IKubernetesApi inner) : DelegatingKubernetesApi(inner)

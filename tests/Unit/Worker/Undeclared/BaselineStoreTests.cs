@@ -1,19 +1,12 @@
-using System.Collections.Immutable;
 using System.Net;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Undeclared;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Undeclared;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Kinds.Undeclared;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
+using GitOpsKafka.Worker.Undeclared;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Undeclared;
+namespace GitOpsKafka.Tests.Unit.Worker.Undeclared;
 
 /// <summary>Tests that the baseline and its reports survive failed writes and restarts.</summary>
 public sealed class BaselineStoreTests : IAsyncLifetime, IEventPublisher

@@ -1,12 +1,8 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
+using GitOpsKafka.Tests.Unit.Worker.Users.Rotations;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Users;
+namespace GitOpsKafka.Tests.Unit.Worker.Users;
 
 /// <summary>Each ACL is written as its topic, with a leading <c>!</c> if it denies, and a trailing <c>+</c> if it allows all operations.</summary>
 public sealed class AclRevocationTests

@@ -1,13 +1,9 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Tests.Support.Workers;
-using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
+using static GitOpsKafka.Tests.Unit.Worker.Users.Rotations.RotationFixture;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Users;
+namespace GitOpsKafka.Tests.Unit.Worker.Users;
 
 /// <summary>Tests the deletion of a KafkaUser that never became ready.</summary>
 public sealed class FailedAdoptionTests

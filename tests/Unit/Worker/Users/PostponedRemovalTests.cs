@@ -1,18 +1,13 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Migrations.Users;
-using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Controllers.Users;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Operations;
+using GitOpsKafka.Worker.Migrations.Users;
+using GitOpsKafka.Worker.Operations;
+using GitOpsKafka.Worker.Scheduling;
+using GitOpsKafka.Worker.Users;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Users;
+namespace GitOpsKafka.Tests.Unit.Worker.Users;
 
 /// <summary>Tests the records of removals that wait for their cluster.</summary>
 public sealed class PostponedRemovalTests

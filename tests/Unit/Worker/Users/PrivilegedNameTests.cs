@@ -1,12 +1,10 @@
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Certificates;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
+using GitOpsKafka.Tests.Unit.Worker.Users.Rotations;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Users;
+namespace GitOpsKafka.Tests.Unit.Worker.Users;
 
 /// <summary>Tests that no user gets a certificate that is a super user on the internal ports.</summary>
 public sealed class PrivilegedNameTests
@@ -182,7 +180,7 @@ public sealed class PrivilegedNameTests
     private Task ApplyClusterAsync(string name) =>
         Users.ApplyObjectAsync(
             Of(
-                Clusters,
+                Simulation.Kubernetes.Manifests.Clusters,
                 $$"""
                 {"metadata": {"name": "{{name}}", "namespace": "streaming",
                               "annotations": {"gitopskafka.io/cluster-ca-secret": "company"} },

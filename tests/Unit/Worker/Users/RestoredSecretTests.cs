@@ -1,16 +1,12 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rotations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Rotations;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
-using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
+using GitOpsKafka.Tests.Unit.Worker.Users.Rotations;
+using static GitOpsKafka.Tests.Unit.Worker.Users.Rotations.RotationFixture;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Users;
+namespace GitOpsKafka.Tests.Unit.Worker.Users;
 
 /// <summary>Tests users whose Secret and whose credential in Kafka are from different times.</summary>
 public sealed class RestoredSecretTests

@@ -1,8 +1,4 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Tests.Unit.Controllers.Users;
+namespace GitOpsKafka.Tests.Unit.Worker.Users;
 
 /// <summary>A cluster that responds to everything except logins.</summary>
 internal sealed class UnreachableListener(IKafkaAdmin inner) : DelegatingKafkaAdmin, IKafkaAdminProvider

@@ -1,26 +1,19 @@
 using System.Net;
-using System.Text;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Controllers.Migrations.Users;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Users;
-using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Approvals;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Controllers.Teardowns;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using GitOpsKafka.Tests.Unit.Worker.Clusters.Teardowns;
+using GitOpsKafka.Worker.Clusters.Certificates;
+using GitOpsKafka.Worker.Migrations.Users;
+using GitOpsKafka.Worker.Users;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Users;
+namespace GitOpsKafka.Tests.Unit.Worker.Users;
 
 /// <summary>
 /// A simulated cluster with authorization and a SCRAM listener, and the workers that manage its users.
@@ -141,7 +134,7 @@ internal sealed class UserFixture
         var (before, after) = (callAfterWrite ? null : onWrite, callAfterWrite ? onWrite : null);
         await using var services = TestWorkerServices
             .Create(
-                new GitOpsKafka.Tests.Unit.Controllers.Applying.InterceptingKubernetesApi(_platform.Api, before, after),
+                new Tests.Unit.Worker.Applying.InterceptingKubernetesApi(_platform.Api, before, after),
                 new InterceptingKafka(WorkerKafka ?? _platform.Kafka, before, after),
                 _platform.Clock
             )
@@ -179,7 +172,7 @@ internal sealed class UserFixture
             if (IsKafkaUnavailable)
                 throw new ServerApiException(isRejection: false, "no broker answered in 15 s");
         });
-        var kubernetes = new GitOpsKafka.Tests.Unit.Controllers.Applying.InterceptingKubernetesApi(
+        var kubernetes = new Tests.Unit.Worker.Applying.InterceptingKubernetesApi(
             _platform.Api,
             write =>
             {

@@ -1,18 +1,15 @@
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Worker;
+using GitOpsKafka.Worker.Deletions;
+using GitOpsKafka.Worker.Writes;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Writes;
+namespace GitOpsKafka.Tests.Unit.Worker.Writes;
 
 public sealed class WriteRecorderTests
 {

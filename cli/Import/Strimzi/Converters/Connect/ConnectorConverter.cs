@@ -1,9 +1,8 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Strimzi.Input;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Core.Kinds.ExternalServices;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters.Connect;
 
 /// <summary>Converts a KafkaConnector of Strimzi. The connector keeps its name, to which its offsets belong.</summary>
 internal sealed class ConnectorConverter(Conversion conversion, StrimziResource connector)

@@ -1,9 +1,8 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Strimzi.Input;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Mirrors;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
+using GitOpsKafka.Core.Kinds.ExternalClusters;
+using GitOpsKafka.Core.Kinds.Mirrors;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters.Connect;
 
 /// <summary>Converts one entry of a KafkaMirrorMaker2's <c>spec.mirrors</c> to a KafkaMirror.</summary>
 internal sealed class MirrorConverter(Conversion conversion, StrimziResource mirrorMaker, InputField mirror)

@@ -1,6 +1,6 @@
-using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters.Connect;
 
 /// <summary>
 /// Converts a KafkaMirrorMaker2 to a KafkaConnect and a KafkaMirror for each source. Version <c>v1</c> has a target and

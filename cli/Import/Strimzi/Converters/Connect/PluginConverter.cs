@@ -1,8 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Strimzi.Input;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 
-namespace GitOpsKafka.Import.Strimzi.Converters;
+namespace GitOpsKafka.Cli.Import.Strimzi.Converters.Connect;
 
 /// <summary>Converts plugins. Those that Strimzi builds into an image become plugins that each pod downloads.</summary>
 internal static class PluginConverter

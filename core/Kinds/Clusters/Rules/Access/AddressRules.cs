@@ -1,8 +1,8 @@
 using System.Net;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
+using GitOpsKafka.Core.Rules.General;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Access;
 
 /// <summary>KC-037 and KC-045: the addresses that clients connect to.</summary>
 internal static class AddressRules

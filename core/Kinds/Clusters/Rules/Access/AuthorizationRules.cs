@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Access;
 
 /// <summary>
 /// KC-040, KC-041, KC-101 to KC-103 and KC-106: authorization, and how nodes authenticate to each other.

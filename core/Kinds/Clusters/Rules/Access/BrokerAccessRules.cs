@@ -1,7 +1,7 @@
 using System.Net;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Access;
 
 /// <summary>KC-177: the values of a listener for single brokers, and the addresses of its load balancers.</summary>
 internal static class BrokerAccessRules

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Access;
 
 /// <summary>KC-039, KC-043, KC-044 and KC-048: how clients outside the Kubernetes cluster reach the brokers.</summary>
 internal static class ExternalAccessRules

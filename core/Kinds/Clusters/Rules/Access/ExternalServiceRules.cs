@@ -1,8 +1,8 @@
 using System.Net;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
+using GitOpsKafka.Core.Rules.General;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Access;
 
 /// <summary>
 /// KC-046, KC-133, KC-134 and KC-136: errors for which the API server would reject a Service after part of the cluster

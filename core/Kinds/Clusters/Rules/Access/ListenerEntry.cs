@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Access;
 
 /// <summary>A listener of a cluster, with its path in the spec. Immutable.</summary>
 internal readonly record struct ListenerEntry(FieldPath Path, Listener Listener);

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters.Listeners;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Access;
 
 /// <summary>
 /// KC-184: the security of a production cluster. It only warns, because the manifest has chosen each open value.

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Rules;
-using static GitOpsKafka.Platform.Kinds.Clusters.Certificates.ClusterCertificates;
+using static GitOpsKafka.Core.Kinds.Clusters.Certificates.ClusterCertificates;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Access;
 
 /// <summary>KC-183: a user-provided cluster CA serves only one purpose.</summary>
 internal static class SharedCaRules

@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
-using GitOpsKafka.Platform.Tenancy;
+using GitOpsKafka.Core.Rules.KafkaSettings;
+using GitOpsKafka.Core.Tenancy;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Access;
 
 /// <summary>TN-05 and TN-08 to TN-10: a tenant of a cluster gets no access outside its grant.</summary>
 internal static class TenantIsolationRules

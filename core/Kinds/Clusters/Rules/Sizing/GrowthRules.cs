@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Sizing;
 
 /// <summary>KC-170: the automatic growth of volumes.</summary>
 internal static class GrowthRules

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Sizing;
 
 /// <summary>KC-058 and KC-059: the heap size compared with the memory limit of the node.</summary>
 internal static class MemoryRules

@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Sizing;
 
 /// <summary>KC-166 to KC-168, and KC-171: broker pools and retired brokers.</summary>
 internal static class PoolRules

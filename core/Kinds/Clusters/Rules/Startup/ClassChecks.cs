@@ -1,8 +1,7 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules.Startup;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Startup;
 
 /// <summary>
 /// Checks of the settings that name Java classes, which a node loads at startup. Only the contents of the official

@@ -1,8 +1,6 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules.Startup;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Startup;
 
 /// <summary>
 /// Checks of values that Kafka's configuration classes accept, but with which the socket server, the Raft client or the

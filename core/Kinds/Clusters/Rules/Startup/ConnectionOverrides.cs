@@ -1,10 +1,8 @@
 using System.Buffers;
-using System.Globalization;
 using System.Net;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules.Startup;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Startup;
 
 /// <summary>
 /// Validates <c>max.connections.per.ip.overrides</c>. Source: <c>Csv.parseCsvMap</c>, <c>Utils.validHostPattern</c> and

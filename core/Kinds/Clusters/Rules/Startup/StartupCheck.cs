@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules.Startup;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Startup;
 
 /// <summary>One condition that a Kafka node needs in order to start. Immutable.</summary>
 /// <param name="Names">The check runs if the cluster sets one of these settings. Kafka's defaults always pass.</param>

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules.Startup;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Startup;
 
 /// <summary>
 /// KC-117 to KC-119: configuration that has the right type and range, but stops a node from starting. Running brokers

@@ -1,8 +1,7 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Rules.Startup;
+namespace GitOpsKafka.Core.Kinds.Clusters.Rules.Startup;
 
 /// <summary>
 /// Checks of the TLS settings that users may set. Kafka passes them to Java when it creates a TLS listener.

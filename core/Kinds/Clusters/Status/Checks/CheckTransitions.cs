@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+namespace GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
 
 /// <summary>Determines which health check results have changed enough to be reported. Pure.</summary>
 public static class CheckTransitions

@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+namespace GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
 
 /// <summary>
 /// Runs all health checks of a cluster. They never affect its <c>Ready</c> condition (docs/decisions/0009). Pure.

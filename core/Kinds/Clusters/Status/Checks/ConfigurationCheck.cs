@@ -1,8 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Replication;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Clusters.Replication;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+namespace GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
 
 /// <summary>
 /// Reports the first of these: ACLs that are not enforced yet, super users that a token can name, and the internal

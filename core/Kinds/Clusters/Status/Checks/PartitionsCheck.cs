@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Status;
-
-namespace GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+namespace GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
 
 /// <summary>Checks that every partition has a leader and that all its replicas are in sync. Pure.</summary>
 public static class PartitionsCheck

@@ -1,9 +1,7 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
+using GitOpsKafka.Core.Kinds.Clusters.Rendering;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+namespace GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
 
 /// <summary>
 /// Checks that the metadata quorum of a cluster, which consists of KRaft voters or ZooKeeper servers, can tolerate the

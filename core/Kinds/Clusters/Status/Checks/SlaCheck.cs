@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Core.Sla;
 
-namespace GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+namespace GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
 
 /// <summary>Checks whether a cluster meets its service level objectives. Pure.</summary>
 public static class SlaCheck

@@ -1,11 +1,10 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rules;
-using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Topics.Rules;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Rules.Access;
+using GitOpsKafka.Core.Kinds.Karapace.Rendering;
+using GitOpsKafka.Core.Kinds.Topics;
+using GitOpsKafka.Core.Kinds.Topics.Rules;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace.Registries.Rules;
+namespace GitOpsKafka.Core.Kinds.Karapace.Registries.Rules;
 
 /// <summary>
 /// SR-02, SR-03, SR-05, SR-11 and TN-10: validates the topic, the replica count and the exposure of a SchemaRegistry.

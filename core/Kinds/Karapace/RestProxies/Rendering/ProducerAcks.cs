@@ -1,7 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+using GitOpsKafka.Core.Kinds.Karapace.Rendering;
 using k8s.Models;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace.RestProxies.Rendering;
+namespace GitOpsKafka.Core.Kinds.Karapace.RestProxies.Rendering;
 
 /// <summary>
 /// Makes <c>acks=all</c> the default of the REST proxy. Karapace's own default is <c>acks=1</c>, which loses

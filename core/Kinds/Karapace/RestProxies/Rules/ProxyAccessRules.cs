@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Karapace.RestProxies.Rules;
+namespace GitOpsKafka.Core.Kinds.Karapace.RestProxies.Rules;
 
 /// <summary>RP-03 and RP-06: validates who can access a RestProxy and how requests are routed to its pods.</summary>
 internal static class ProxyAccessRules

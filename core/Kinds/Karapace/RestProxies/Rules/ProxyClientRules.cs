@@ -1,7 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.Kinds.Clusters;
 
-namespace GitOpsKafka.Platform.Kinds.Karapace.RestProxies.Rules;
+namespace GitOpsKafka.Core.Kinds.Karapace.RestProxies.Rules;
 
 /// <summary>RP-05: validates the consumer idle timeout and the request size limit of a RestProxy.</summary>
 internal static class ProxyClientRules

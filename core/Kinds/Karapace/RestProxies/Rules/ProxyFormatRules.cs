@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Karapace.RestProxies.Rules;
+namespace GitOpsKafka.Core.Kinds.Karapace.RestProxies.Rules;
 
 /// <summary>RP-07 and RP-130: validates the record formats of a RestProxy.</summary>
 internal static class ProxyFormatRules

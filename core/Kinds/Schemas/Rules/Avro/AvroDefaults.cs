@@ -1,7 +1,4 @@
-using System.Globalization;
-using System.Text.Json;
-
-namespace GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
+namespace GitOpsKafka.Core.Kinds.Schemas.Rules.Avro;
 
 /// <summary>
 /// Checks a default value against its type. Source: https://avro.apache.org/docs/1.12.0/specification/#schema-record.

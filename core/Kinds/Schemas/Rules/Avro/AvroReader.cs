@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
+namespace GitOpsKafka.Core.Kinds.Schemas.Rules.Avro;
 
 /// <summary>
 /// Parses text into an <see cref="AvroSchema"/>. It rejects only what the Java implementation rejects, which

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Rules;
-
-namespace GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
+namespace GitOpsKafka.Core.Kinds.Schemas.Rules.Avro;
 
 /// <summary>
 /// Determines whether a reader schema can read records that were written with a writer schema. Types that are defined

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
+namespace GitOpsKafka.Core.Kinds.Schemas.Rules.Avro;
 
 /// <summary>A parsed Avro schema. Immutable.</summary>
 /// <param name="Types">The named types that the schema defines, by full name.</param>

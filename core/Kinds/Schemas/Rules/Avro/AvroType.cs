@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-
-namespace GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
+namespace GitOpsKafka.Core.Kinds.Schemas.Rules.Avro;
 
 /// <summary>
 /// A type in an Avro schema, with only the attributes that affect schema resolution. It uses reference equality.

@@ -1,7 +1,5 @@
-using System.Globalization;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using LabelSelector = GitOpsKafka.Cli.Simulation.Kubernetes.LabelSelector;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 
@@ -36,8 +34,8 @@ internal sealed class CacheReplay(ObjectStore store, long fromVersion, long toVe
     /// <summary>Returns the outdated list for the first request of a watched type, and null for any other.</summary>
     public ObjectList? TryList(ResourceType type, string? @namespace, string? labelSelector)
     {
-        var isWatched = Adapters
-            .Kubernetes.WatchScope.All(null)
+        var isWatched = Clients
+            .Kubernetes.Watching.WatchScope.All(null)
             .Any(scope => scope.Type == type && scope.Namespace == @namespace && scope.LabelSelector == labelSelector);
         if (!isWatched || !_listed.Add(type))
             return null;

@@ -1,7 +1,3 @@
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 
 /// <summary>Intercepts the writes of one incarnation to Kafka Connect.</summary>

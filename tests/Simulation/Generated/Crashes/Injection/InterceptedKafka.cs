@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 
 /// <summary>Intercepts the calls of one incarnation to Kafka and to the schema registries.</summary>

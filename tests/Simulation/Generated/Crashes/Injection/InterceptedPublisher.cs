@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Ports;
-
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 
 /// <summary>Intercepts the events of one incarnation. A batch is one write, named after its first event.</summary>

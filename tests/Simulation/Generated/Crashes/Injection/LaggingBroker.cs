@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Faults;
 using GitOpsKafka.Tests.Support.Histories;
 

@@ -1,7 +1,4 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model.Chains;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model.Chains;
 
 /// <summary>A broken file that replaces a manifest, and makes the whole commit invalid. Immutable.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 /// <summary>Reads the objects of a snapshot. Any part of a path may be absent, and so may the object.</summary>

@@ -1,6 +1,3 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 /// <summary>The parts of a name in <see cref="PlatformSnapshot.Objects"/>. Immutable.</summary>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Runtime.InteropServices;
-using System.Text.Json;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 

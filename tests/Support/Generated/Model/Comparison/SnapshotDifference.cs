@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 /// <summary>One value that differs between two snapshots. Immutable.</summary>

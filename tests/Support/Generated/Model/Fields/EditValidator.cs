@@ -1,9 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Text;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model.Fields;
 

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 /// <summary>The spec fields of a set of CRDs. Immutable.</summary>

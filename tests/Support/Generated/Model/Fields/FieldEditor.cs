@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 /// <summary>Proposes random edits of a resource in any repository.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 /// <summary>An entry of Data/exemptions.yaml: fields for which the product accepts no edit. Immutable.</summary>

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 /// <summary>An entry of Data/hints.yaml or Data/conventions.yaml, which describe its parts. Immutable.</summary>

@@ -1,7 +1,3 @@
-using System.Collections.Concurrent;
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 /// <summary>Records the commits that edit one field of an installation, and what is live after each.</summary>

@@ -1,9 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 /// <summary>The resources of a repository as editable JSON, with one file for each. Immutable.</summary>

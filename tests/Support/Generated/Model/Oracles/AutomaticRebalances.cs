@@ -1,7 +1,5 @@
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Kinds.Clusters.Requests;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model.Oracles;

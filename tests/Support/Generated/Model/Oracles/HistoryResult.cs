@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model.Oracles;
 
 /// <summary>What a history did on one platform, and what the oracles found. Immutable.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model.Oracles;
 
 /// <summary>Runs a generated history on any platform, and checks each step with the oracles.</summary>

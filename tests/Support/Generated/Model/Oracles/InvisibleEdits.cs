@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 

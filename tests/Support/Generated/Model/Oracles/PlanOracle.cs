@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Security;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model.Oracles;

@@ -1,6 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Groups;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Groups;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model.Oracles;
 

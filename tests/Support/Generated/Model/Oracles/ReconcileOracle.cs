@@ -1,5 +1,3 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model.Oracles;

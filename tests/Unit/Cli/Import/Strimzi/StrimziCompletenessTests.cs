@@ -1,8 +1,5 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Import;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Cli.Import;
+using GitOpsKafka.Clients.Hosting;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Import.Strimzi;
 

@@ -1,6 +1,5 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import;
-using GitOpsKafka.Import.Strimzi.Converters;
+using GitOpsKafka.Cli.Import;
+using GitOpsKafka.Cli.Import.Strimzi.Converters.Connect;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Import.Strimzi;
 

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace GitOpsKafka.Tests.Unit.Cli.Import.Strimzi;
 
 /// <summary>Tests how <c>import --from strimzi</c> reads files and handles bad input.</summary>

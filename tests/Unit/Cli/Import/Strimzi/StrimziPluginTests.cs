@@ -1,5 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import;
+using GitOpsKafka.Cli.Import;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Import.Strimzi;
 

@@ -1,7 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Import;
-using GitOpsKafka.Import.Writing;
+using GitOpsKafka.Cli.Import;
+using GitOpsKafka.Cli.Import.Writing;
+using GitOpsKafka.Clients.Hosting;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Import.Strimzi;
 

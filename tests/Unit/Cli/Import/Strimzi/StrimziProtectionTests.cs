@@ -1,5 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import.Writing;
+using GitOpsKafka.Cli.Import.Writing;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Import.Strimzi;
 

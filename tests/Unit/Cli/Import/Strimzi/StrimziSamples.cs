@@ -1,10 +1,6 @@
-using System.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Import;
-using GitOpsKafka.Import.Strimzi;
-using GitOpsKafka.Import.Strimzi.Input;
-using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Cli.Import;
+using GitOpsKafka.Cli.Import.Strimzi;
+using GitOpsKafka.Cli.Import.Strimzi.Input;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Import.Strimzi;

@@ -1,9 +1,7 @@
-using System.Text;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections;
+using GitOpsKafka.Clients.Kafka.Connections;
 using GitOpsKafka.TestCluster;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Connections;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka.Connections;
 
 /// <summary>Tests the properties files of Java clients and of librdkafka clients.</summary>
 public sealed class ClientPropertiesTests : IDisposable

@@ -1,15 +1,9 @@
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Core.Connections;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Connections;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka.Connections;
 
 public sealed class ConnectionResolverTests
 {

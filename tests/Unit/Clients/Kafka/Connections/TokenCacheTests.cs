@@ -1,8 +1,7 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections.Tokens;
+using GitOpsKafka.Clients.Kafka.Connections.Tokens;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Connections;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka.Connections;
 
 public sealed class TokenCacheTests
 {

@@ -1,12 +1,10 @@
 using System.Buffers.Text;
 using System.Net;
-using System.Text;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections.Tokens;
+using GitOpsKafka.Clients.Kafka.Connections.Tokens;
 using GitOpsKafka.TestCluster;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Connections;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka.Connections;
 
 /// <summary>Tests the requests to an OAuth provider, and the signatures for Amazon MSK.</summary>
 public sealed class TokenSourceTests

@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Kafka.Moving;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Clients.Kafka.Moving;
+using GitOpsKafka.Core.Balancing;
+using GitOpsKafka.Core.Balancing.Moves;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Moving;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka.Moving;
 
 public sealed class ReplicaMoverTests
 {

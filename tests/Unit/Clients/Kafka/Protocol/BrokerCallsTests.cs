@@ -1,8 +1,8 @@
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Quorums;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka.Protocol;
 
 /// <summary>Tests version negotiation with brokers of other Kafka releases, and controller discovery.</summary>
 public sealed class BrokerCallsTests

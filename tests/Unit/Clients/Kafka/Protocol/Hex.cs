@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka.Protocol;
 
 /// <summary>Helpers for requests and responses that tests write as hexadecimal bytes. Whitespace is ignored.</summary>
 internal static class Hex

@@ -1,9 +1,10 @@
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
-using static GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol.Hex;
+using GitOpsKafka.Clients.Kafka.Protocol.Configs;
+using GitOpsKafka.Clients.Kafka.Protocol.Quorums;
+using GitOpsKafka.Clients.Kafka.Protocol.Replicas;
+using static GitOpsKafka.Tests.Unit.Clients.Kafka.Protocol.Hex;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka.Protocol;
 
 /// <summary>Checks requests and responses byte by byte against https://kafka.apache.org/protocol.</summary>
 public sealed class MessageTests

@@ -1,9 +1,8 @@
 using Confluent.Kafka;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
-using static GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol.Hex;
+using GitOpsKafka.Clients.Kafka.Protocol.Topics;
+using static GitOpsKafka.Tests.Unit.Clients.Kafka.Protocol.Hex;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka.Protocol;
 
 /// <summary>Checks Metadata requests and responses byte by byte.</summary>
 public sealed class MetadataMessageTests

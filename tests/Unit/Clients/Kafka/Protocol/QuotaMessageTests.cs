@@ -1,8 +1,7 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
-using static GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol.Hex;
+using GitOpsKafka.Clients.Kafka.Protocol.Users;
+using static GitOpsKafka.Tests.Unit.Clients.Kafka.Protocol.Hex;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka.Protocol;
 
 /// <summary>Checks quota requests and responses byte by byte against https://kafka.apache.org/protocol.</summary>
 public sealed class QuotaMessageTests

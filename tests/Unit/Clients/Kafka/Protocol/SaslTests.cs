@@ -1,10 +1,10 @@
 using System.Security.Authentication;
 using System.Security.Cryptography;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Connections;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Quorums;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka.Protocol;
 
 /// <summary>
 /// Checks SASL authentication against the examples of RFC 7677, and byte by byte against

@@ -1,9 +1,9 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
-using static GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol.Hex;
+using GitOpsKafka.Clients.Kafka.Protocol;
+using GitOpsKafka.Clients.Kafka.Protocol.Quorums;
+using GitOpsKafka.Clients.Kafka.Protocol.Replicas;
+using static GitOpsKafka.Tests.Unit.Clients.Kafka.Protocol.Hex;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka.Protocol;
 
 /// <summary>
 /// Checks the requests and responses for scaling and upgrades byte by byte against https://kafka.apache.org/protocol.

@@ -1,11 +1,8 @@
-using GitOpsKafka.Adapters.Kafka.Admin;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
-using static GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol.Hex;
+using GitOpsKafka.Clients.Kafka.Admin;
+using GitOpsKafka.Clients.Kafka.Protocol.Users;
+using static GitOpsKafka.Tests.Unit.Clients.Kafka.Protocol.Hex;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
+namespace GitOpsKafka.Tests.Unit.Clients.Kafka.Protocol;
 
 /// <summary>Checks ACL and SCRAM credential messages byte by byte against https://kafka.apache.org/protocol.</summary>
 public sealed class UserMessageTests

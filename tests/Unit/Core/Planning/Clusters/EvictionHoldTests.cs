@@ -1,14 +1,8 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Tests.Unit.Platform.Rolling;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Tests.Unit.Core.Rolling;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.Clusters;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.Clusters;
 
 public sealed class EvictionHoldTests
 {

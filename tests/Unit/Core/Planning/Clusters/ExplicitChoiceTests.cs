@@ -1,14 +1,9 @@
-using System.Text;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Tests.Support;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
-using GitOpsKafka.Tests.Unit.Platform.Rolling;
+using GitOpsKafka.Tests.Unit.Core.Rolling;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.Clusters;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.Clusters;
 
 /// <summary>A cluster is open or ephemeral only if its manifest says so, and a live cluster stays as it is.</summary>
 public sealed class ExplicitChoiceTests

@@ -1,7 +1,7 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.Clusters;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.Clusters;
 
 public sealed class LostMachineTests
 {

@@ -1,9 +1,7 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.Clusters;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.Clusters;
 
 public sealed class RestartReasonsTests
 {

@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.Clusters;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.Clusters;
 
 /// <summary>Tests dynamic configuration, which running brokers apply without a restart.</summary>
 public sealed class SettingPlanningTests

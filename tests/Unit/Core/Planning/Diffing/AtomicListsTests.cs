@@ -1,9 +1,7 @@
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
-using static GitOpsKafka.Tests.Unit.Platform.Planning.Diffing.Objects;
+using GitOpsKafka.Core.Kinds.Users;
+using static GitOpsKafka.Tests.Unit.Core.Planning.Diffing.Objects;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.Diffing;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.Diffing;
 
 public sealed class AtomicListsTests
 {

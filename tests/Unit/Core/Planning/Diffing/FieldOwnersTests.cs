@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
-using static GitOpsKafka.Tests.Unit.Platform.Planning.Diffing.Objects;
+using static GitOpsKafka.Tests.Unit.Core.Planning.Diffing.Objects;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.Diffing;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.Diffing;
 
 public sealed class FieldOwnersTests
 {

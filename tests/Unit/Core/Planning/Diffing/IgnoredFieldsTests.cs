@@ -1,9 +1,4 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.Diffing;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.Diffing;
 
 public sealed class IgnoredFieldsTests
 {

@@ -1,10 +1,7 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using CsCheck;
-using GitOpsKafka.Platform.Objects;
-using static GitOpsKafka.Tests.Unit.Platform.Planning.Diffing.Objects;
+using static GitOpsKafka.Tests.Unit.Core.Planning.Diffing.Objects;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.Diffing;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.Diffing;
 
 public sealed class ObjectDiffProperties
 {

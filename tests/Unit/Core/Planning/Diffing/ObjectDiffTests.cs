@@ -1,8 +1,6 @@
-using System.Text.Json;
-using GitOpsKafka.Platform.Objects;
-using static GitOpsKafka.Tests.Unit.Platform.Planning.Diffing.Objects;
+using static GitOpsKafka.Tests.Unit.Core.Planning.Diffing.Objects;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.Diffing;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.Diffing;
 
 public sealed class ObjectDiffTests
 {

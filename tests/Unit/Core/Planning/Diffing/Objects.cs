@@ -1,13 +1,7 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.Diffing;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.Diffing;
 
 internal static class Objects
 {

@@ -1,6 +1,6 @@
-using static GitOpsKafka.Tests.Unit.Platform.Planning.Diffing.Objects;
+using static GitOpsKafka.Tests.Unit.Core.Planning.Diffing.Objects;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.Diffing;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.Diffing;
 
 public sealed class ReleasedFieldsTests
 {
@@ -100,7 +100,7 @@ public sealed class ReleasedFieldsTests
             {"f:spec": {"f:ports": {"k:{\"port\":9092,\"protocol\":\"TCP\"}": {".": {}, "f:port": {}, "f:name": {}}, "k:{\"port\":9093,\"protocol\":\"TCP\"}": {".": {}, "f:port": {}}}}}
             """;
         var live = Objects.Of(
-            GitOpsKafka.Platform.Objects.ResourceType.Services,
+            ResourceType.Services,
             """{"ports": [{"port": 9092, "protocol": "TCP", "name": "plain"}, {"port": 9093, "protocol": "TCP"}]}""",
             ManagedFields(ManagedFieldsEntry("gitopskafka", "Apply", fields))
         );
@@ -138,7 +138,7 @@ public sealed class ReleasedFieldsTests
     public void Extra_key_is_removed_from_an_atomic_selector(string manager)
     {
         var live = Objects.Of(
-            GitOpsKafka.Platform.Objects.ResourceType.Services,
+            ResourceType.Services,
             """{"selector": {"app": "orders", "track": "canary"}}""",
             ManagedFields(ManagedFieldsEntry(manager, "Apply", """{"f:spec": {"f:selector": {}}}"""))
         );

@@ -1,9 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning.Diffing;
-using static GitOpsKafka.Tests.Unit.Platform.Planning.Diffing.Objects;
+using static GitOpsKafka.Tests.Unit.Core.Planning.Diffing.Objects;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.Diffing;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.Diffing;
 
 public sealed class StatefulSetAdditionsTests
 {

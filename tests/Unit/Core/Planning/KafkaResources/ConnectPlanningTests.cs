@@ -1,7 +1,4 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.KafkaResources;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.KafkaResources;
 
 public sealed class ConnectPlanningTests
 {

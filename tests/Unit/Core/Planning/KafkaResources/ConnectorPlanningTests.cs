@@ -1,10 +1,7 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Connectors;
+using GitOpsKafka.Core.Operations;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.KafkaResources;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.KafkaResources;
 
 public sealed class ConnectorPlanningTests
 {

@@ -1,12 +1,7 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Karapace;
-using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Karapace;
+using GitOpsKafka.Core.Kinds.Karapace.Registries;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.KafkaResources;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.KafkaResources;
 
 /// <summary>Tests the planning of schema registries and REST proxies.</summary>
 public sealed class KarapacePlanningTests

@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Users;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.KafkaResources;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.KafkaResources;
 
 public sealed class RemainingAccessTests
 {

@@ -1,10 +1,6 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Kinds.Users;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Planning.KafkaResources;
+namespace GitOpsKafka.Tests.Unit.Core.Planning.KafkaResources;
 
 public sealed class UserPlanningTests
 {

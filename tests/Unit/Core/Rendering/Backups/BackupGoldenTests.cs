@@ -1,13 +1,10 @@
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
 using GitOpsKafka.Tests.Support.Rules;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rendering.Backups;
+namespace GitOpsKafka.Tests.Unit.Core.Rendering.Backups;
 
 /// <summary>
 /// Renders the last resource of each platform in the Golden folder, and compares the objects with the subfolder of the

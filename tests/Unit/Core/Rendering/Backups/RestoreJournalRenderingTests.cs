@@ -1,14 +1,12 @@
-using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Kinds.Backups.Rendering;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Core.BackupProtocol;
+using GitOpsKafka.Core.Kinds.Backups;
+using GitOpsKafka.Core.Kinds.Backups.Rendering;
+using GitOpsKafka.Core.Kinds.Clusters;
 using GitOpsKafka.Tests.Support.Rules;
 using k8s;
 using k8s.Models;
 
-namespace GitOpsKafka.Tests.Unit.Platform.Rendering.Backups;
+namespace GitOpsKafka.Tests.Unit.Core.Rendering.Backups;
 
 public sealed class RestoreJournalRenderingTests
 {

@@ -1,9 +1,8 @@
-using System.Text;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Git.Signing;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Git;
 using LibGit2Sharp;
+using Commit = LibGit2Sharp.Commit;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git.Signing;
 

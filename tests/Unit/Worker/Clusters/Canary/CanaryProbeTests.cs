@@ -1,17 +1,13 @@
-using System.Collections.Immutable;
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Canary;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Sla;
 using GitOpsKafka.Tests.Support.Time;
+using GitOpsKafka.Worker.Clusters.Canary;
+using GitOpsKafka.Worker.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Canary;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Canary;
 
 /// <summary>Tests one probe against scripted brokers. Broker 0 leads the partition at first.</summary>
 public sealed class CanaryProbeTests : ICanaryClient, IProbeSink

@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Rolling;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Worker.Clusters.Rolling;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Canary;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Canary;
 
 public sealed class CanaryRestartWaitTests
 {

@@ -1,6 +1,6 @@
-using GitOpsKafka.Controllers.Clusters.Canary;
+using GitOpsKafka.Worker.Clusters.Canary;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Canary;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Canary;
 
 public sealed class RecordLedgerTests
 {

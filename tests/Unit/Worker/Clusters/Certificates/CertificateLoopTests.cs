@@ -1,15 +1,14 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Clusters.Certificates;
 using GitOpsKafka.Tests.Support.Workers;
+using GitOpsKafka.Worker.Clusters.Certificates;
+using GitOpsKafka.Worker.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Certificates;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Certificates;
 
 public sealed class CertificateLoopTests : IAsyncLifetime
 {
@@ -285,8 +284,7 @@ public sealed class CertificateLoopTests : IAsyncLifetime
         Assert.Empty(await GetPodsMarkedForRestartAsync());
     }
 
-    private static ResourceType ClusterType { get; } =
-        GitOpsKafka.Platform.Resources.ResourceKinds.Get("KafkaCluster").Type;
+    private static ResourceType ClusterType { get; } = ResourceKinds.Get("KafkaCluster").Type;
 
     /// <summary>Waits until the worker's cache has the current version of every pod.</summary>
     private async Task WaitForPodCacheAsync()

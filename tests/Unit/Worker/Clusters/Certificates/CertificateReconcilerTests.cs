@@ -1,10 +1,6 @@
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Core.Certificates;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Certificates;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Certificates;
 
 public sealed class CertificateReconcilerTests : IDisposable
 {

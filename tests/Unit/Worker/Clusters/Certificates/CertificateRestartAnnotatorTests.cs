@@ -1,17 +1,11 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Kinds.Clusters.Rolling;
 using GitOpsKafka.Tests.Support.Workers;
+using GitOpsKafka.Worker.Clusters.Certificates;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Certificates;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Certificates;
 
 public sealed class CertificateRestartAnnotatorTests
 {

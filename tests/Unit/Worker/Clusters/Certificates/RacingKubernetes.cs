@@ -1,8 +1,6 @@
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Tests.Support.Workers;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Certificates;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Certificates;
 
 /// <summary>
 /// A Kubernetes API that runs a callback before each write, so that a test can let another client win the race.

@@ -3,10 +3,10 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Worker.Clusters.Certificates;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Certificates;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Certificates;
 
 public sealed class TlsProbeTests : IDisposable
 {

@@ -1,14 +1,12 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Controllers.Clusters.Health;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Core.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Controllers.Runner;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
+using GitOpsKafka.Tests.Unit.Worker.Runner;
+using GitOpsKafka.Worker.Clusters.Health;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.HealthChecks;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.HealthChecks;
 
 public sealed class ClusterOutageLoopTests
 {

@@ -1,16 +1,12 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Controllers.Clusters;
-using GitOpsKafka.Controllers.Clusters.Health;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Core.Kinds.Clusters;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Controllers.Applying;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using GitOpsKafka.Tests.Unit.Worker.Applying;
+using GitOpsKafka.Worker.Clusters;
+using GitOpsKafka.Worker.Clusters.Health;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.HealthChecks;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.HealthChecks;
 
 /// <summary>
 /// Tests a cluster on a simulated platform. Its topic has a replica on every broker and requires two in-sync replicas.

@@ -1,25 +1,20 @@
-using System.Collections.Immutable;
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Clusters;
-using GitOpsKafka.Controllers.Clusters.Health;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Hosting;
+using GitOpsKafka.Clients.Kubernetes.Watching;
+using GitOpsKafka.Core.Canary;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Topics;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using GitOpsKafka.Worker.Clusters;
+using GitOpsKafka.Worker.Clusters.Health;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.HealthChecks;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.HealthChecks;
 
 /// <summary>
 /// Tests a worker that monitors a cluster on a simulated platform. The cluster's topic has a replica on every broker.
@@ -255,7 +250,7 @@ public sealed class HealthLoopTests
         await platform.ApplyAsync(cluster.Manifest);
         var uid = (await platform.Api.GetAsync(cluster.Manifest.Key, default))!.Uid;
         foreach (
-            var rendered in GitOpsKafka.Platform.Kinds.Clusters.Rendering.ClusterRenderer.Render(
+            var rendered in GitOpsKafka.Core.Kinds.Clusters.Rendering.ClusterRenderer.Render(
                 (KafkaCluster)cluster.Value,
                 uid
             )

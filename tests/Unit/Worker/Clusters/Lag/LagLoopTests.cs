@@ -1,16 +1,13 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Lag;
-using GitOpsKafka.Controllers.Clusters.Lag;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Cli.Simulation.Kafka;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Lag;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using GitOpsKafka.Worker.Clusters.Lag;
 using Microsoft.Extensions.Logging.Abstractions;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Lag;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Lag;
 
 public sealed class LagLoopTests
 {

@@ -1,11 +1,8 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Lag;
-using GitOpsKafka.Platform.Lag;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Hosting;
+using GitOpsKafka.Core.Lag;
+using GitOpsKafka.Worker.Clusters.Lag;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Lag;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Lag;
 
 public sealed class LagSeriesTests
 {

@@ -1,16 +1,12 @@
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Core.Sla;
 using GitOpsKafka.Tests.Support.Bus;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Monitoring;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Monitoring;
 
 /// <summary>A simulated cluster with objectives. The test decides which probes fail or are slow.</summary>
 internal sealed class MonitoredCluster

@@ -1,19 +1,15 @@
 using System.Diagnostics.Metrics;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Controllers.Clusters;
-using GitOpsKafka.Controllers.Clusters.Health;
-using GitOpsKafka.Controllers.Clusters.Monitoring;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Core.Sla;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Controllers.Applying;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
+using GitOpsKafka.Tests.Unit.Worker.Applying;
+using GitOpsKafka.Worker.Clusters;
+using GitOpsKafka.Worker.Clusters.Health;
+using GitOpsKafka.Worker.Clusters.Monitoring;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Monitoring;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Monitoring;
 
 /// <summary>
 /// The real services of a worker, whose canary reports what the <see cref="MonitoredCluster"/> prescribes.

@@ -1,10 +1,8 @@
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Balancing.Moves;
 using GitOpsKafka.Tests.Support.Workers;
-using static GitOpsKafka.Tests.Unit.Controllers.Monitoring.MonitoredCluster;
+using static GitOpsKafka.Tests.Unit.Worker.Clusters.Monitoring.MonitoredCluster;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Monitoring;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Monitoring;
 
 /// <summary>Tests the pause of rolling restarts and rebalances while an error budget burns.</summary>
 public sealed class PauseTests

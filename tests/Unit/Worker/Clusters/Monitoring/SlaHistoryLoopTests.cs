@@ -1,12 +1,9 @@
 using System.Net;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
-using static GitOpsKafka.Tests.Unit.Controllers.Monitoring.MonitoredCluster;
+using GitOpsKafka.Tests.Unit.Core.Planning;
+using static GitOpsKafka.Tests.Unit.Worker.Clusters.Monitoring.MonitoredCluster;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Monitoring;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Monitoring;
 
 /// <summary>
 /// Tests how a worker stores the results of the canary and reports them in the status and the metrics.

@@ -1,14 +1,10 @@
-using System.Text.Json;
-using GitOpsKafka.Controllers.Clusters.Nodes;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Kinds.Clusters.Nodes;
 using GitOpsKafka.Tests.Support.Workers;
+using GitOpsKafka.Worker.Clusters.Nodes;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Nodes;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Nodes;
 
 public sealed class NodeFactsWriterTests
 {

@@ -1,11 +1,10 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Quorums;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Tests.Unit.Core.Planning;
+using GitOpsKafka.Worker.Clusters.Quorums;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Quorums;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Quorums;
 
 public sealed class DiskLossRecorderTests
 {

@@ -1,14 +1,12 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Clusters.Quorums;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Kubernetes.Watching;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using GitOpsKafka.Worker.Clusters.Quorums;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Quorums;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Quorums;
 
 public sealed class VoterRestorerTests
 {

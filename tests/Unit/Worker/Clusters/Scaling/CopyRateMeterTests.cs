@@ -1,7 +1,6 @@
-using GitOpsKafka.Controllers.Runner;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Scaling;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Scaling;
 
 public sealed class CopyRateMeterTests
 {

@@ -1,19 +1,12 @@
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Balancing.Moves;
+using GitOpsKafka.Core.Kinds.Topics;
 using GitOpsKafka.Tests.Support.Bus;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Scaling;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Scaling;
 
 /// <summary>Tests changes of a topic's replication factor in a cluster with <c>min.insync.replicas=2</c>.</summary>
 public sealed class ReplicationFactorTests

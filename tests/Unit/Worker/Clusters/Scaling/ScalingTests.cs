@@ -1,15 +1,10 @@
-using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Kafka.Moving;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Rendering;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Clients.Kafka.Moving;
+using GitOpsKafka.Core.Balancing.Moves;
+using GitOpsKafka.Core.Rendering;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Scaling;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Scaling;
 
 public sealed class ScalingTests
 {

@@ -1,15 +1,13 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kafka.Moving;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Scaling;
-using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Clients.Bus.Delivering;
+using GitOpsKafka.Clients.Kafka.Moving;
+using GitOpsKafka.Core.Balancing.Moves;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using GitOpsKafka.Worker.Clusters.Scaling;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Scaling;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Scaling;
 
 /// <summary>
 /// Tests a cluster that has a throttle but no reassignment in progress, because its data has not been moved after

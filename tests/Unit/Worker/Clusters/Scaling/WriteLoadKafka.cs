@@ -1,10 +1,4 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-
-namespace GitOpsKafka.Tests.Unit.Controllers.Scaling;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Scaling;
 
 /// <summary>
 /// Wraps Kafka clusters to simulate clients that write 2 MiB/s to selected partitions of each topic. Not thread-safe.

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Clusters.Scaling;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Worker.Clusters.Scaling;
 using Microsoft.Extensions.Time.Testing;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Scaling;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Scaling;
 
 public sealed class WriteRateMeterTests
 {

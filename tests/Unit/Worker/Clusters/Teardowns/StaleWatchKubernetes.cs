@@ -1,8 +1,6 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Teardowns;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Teardowns;
 
 /// <summary>
 /// A Kubernetes API whose watches of one resource type deliver no events. A list of one cluster's objects still returns

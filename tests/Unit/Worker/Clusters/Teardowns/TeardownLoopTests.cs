@@ -1,17 +1,12 @@
-using GitOpsKafka.Controllers.Clusters.Teardowns;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Controllers.Applying;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using GitOpsKafka.Tests.Unit.Worker.Applying;
+using GitOpsKafka.Worker.Clusters.Teardowns;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Teardowns;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Teardowns;
 
 /// <summary>
 /// Tests a cluster of three controllers and three brokers. The brokers' volumes are deleted with the cluster, and pods

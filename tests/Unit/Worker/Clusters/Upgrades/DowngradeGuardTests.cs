@@ -1,8 +1,7 @@
-using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Controllers.Applying;
+using GitOpsKafka.Tests.Unit.Worker.Applying;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Upgrades;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Upgrades;
 
 /// <summary>No status loop runs in these tests, so the guard cannot rely on the cluster's status.</summary>
 public sealed class DowngradeGuardTests

@@ -1,11 +1,8 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Upgrades;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Upgrades;
 
 public sealed class FinalizeProtocolStepTests
 {

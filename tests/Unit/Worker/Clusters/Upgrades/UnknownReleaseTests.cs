@@ -1,18 +1,15 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Core.Kinds.Clusters;
+using GitOpsKafka.Core.Kinds.Clusters.Planning;
+using GitOpsKafka.Core.Rules.KafkaSettings;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
-using Supported = System.Collections.Immutable.ImmutableSortedDictionary<string, GitOpsKafka.Contracts.FeatureLevels>;
+using Supported = System.Collections.Immutable.ImmutableSortedDictionary<
+    string,
+    GitOpsKafka.Core.Contracts.FeatureLevels
+>;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Upgrades;
+namespace GitOpsKafka.Tests.Unit.Worker.Clusters.Upgrades;
 
 /// <summary>
 /// Upgrades between releases without a catalog. The simulated Kafka 4.4 has metadata level 31, and 4.5 has 32.

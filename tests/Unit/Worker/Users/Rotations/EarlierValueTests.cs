@@ -1,20 +1,13 @@
 using System.Net;
-using System.Text.Json.Nodes;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Kinds.Users.Rotations;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Kinds.Users;
+using GitOpsKafka.Core.Kinds.Users.Rotations;
+using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Tests.Support.Workers;
-using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
+using static GitOpsKafka.Tests.Unit.Worker.Users.Rotations.RotationFixture;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
+namespace GitOpsKafka.Tests.Unit.Worker.Users.Rotations;
 
 /// <summary>Tests that each value of the annotation rotates once and from its record, whatever a restore loses.</summary>
 public sealed class EarlierValueTests

@@ -1,15 +1,7 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Workers;
-using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
+using static GitOpsKafka.Tests.Unit.Worker.Users.Rotations.RotationFixture;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
+namespace GitOpsKafka.Tests.Unit.Worker.Users.Rotations;
 
 public sealed class GracefulRotationTests
 {

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
+namespace GitOpsKafka.Tests.Unit.Worker.Users.Rotations;
 
 /// <summary>A rotation without a grace period ends the access of the previous certificate.</summary>
 public sealed class LeakedCertificateTests

@@ -1,11 +1,9 @@
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Tests.Support.Workers;
-using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
+using static GitOpsKafka.Tests.Unit.Worker.Users.Rotations.RotationFixture;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
+namespace GitOpsKafka.Tests.Unit.Worker.Users.Rotations;
 
 /// <summary>Crashes the worker before and after each write of a change, and lets the next worker continue.</summary>
 public sealed class RotationCrashTests

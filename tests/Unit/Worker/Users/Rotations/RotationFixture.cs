@@ -1,18 +1,10 @@
-using System.Text;
-using System.Text.Json;
-using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Users;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Core.Certificates;
+using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Tests.Support.Workers;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
-namespace GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
+namespace GitOpsKafka.Tests.Unit.Worker.Users.Rotations;
 
 /// <summary>The user <c>checkout</c> with an ACL and a quota, in a cluster that accepts both credential types.</summary>
 internal sealed class RotationFixture

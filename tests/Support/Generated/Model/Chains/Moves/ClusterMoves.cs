@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model.Chains.Moves;

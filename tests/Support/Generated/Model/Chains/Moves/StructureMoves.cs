@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Resources;
-
 namespace GitOpsKafka.Tests.Support.Generated.Model.Chains.Moves;
 
 /// <summary>The moves that add, remove, rename and move manifests.</summary>
