@@ -2,12 +2,12 @@
 # bench.sh NAME [ARGUMENT…]: runs one benchmark from tests/Benchmarks against real servers.
 # bench.sh --help: lists the benchmarks.
 set -euo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")"
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
 dotnet=${DOTNET:-dotnet}
 project=tests/Benchmarks
 case ${1:-} in
   "" | --help | -h)
-    sed -n '2,/^set /s/^# \{0,1\}//p' "$0"
+    sed -n '2,/^set /s/^# \{0,1\}//p' hack/bench.sh
     "$dotnet" run -c Release --project "$project" -- --list
     if [ -z "${1:-}" ]; then exit 2; fi
     exit 0 ;;

@@ -8,11 +8,11 @@
 #
 # The report is artifacts/mutation/reports/mutation-report.html.
 set -euo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")"
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
 dotnet=${DOTNET:-dotnet}
 output=$PWD/artifacts/mutation
 case ${1:-} in
-  --help | -h) sed -n '2,/^set /s/^# \{0,1\}//p' "$0"; exit 0 ;;
+  --help | -h) sed -n '2,/^set /s/^# \{0,1\}//p' hack/mutate.sh; exit 0 ;;
 esac
 "$dotnet" tool restore
 cd tests/Mutation # The project selects the tests, and stryker-config.json selects the code to mutate.

@@ -14,7 +14,7 @@
 #
 # Without a PART, all parts except the image are built. Every run rewrites DIR/checksums.txt for all files in DIR.
 set -euo pipefail
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 dotnet=${DOTNET:-dotnet}
 helm=${HELM:-helm}
 syft=${SYFT:-syft}
@@ -22,7 +22,7 @@ syft=${SYFT:-syft}
 supported_runtimes=(linux-x64 linux-arm64 osx-x64 osx-arm64 win-x64)
 version=$(sed -n 's|.*<Version>\(.*\)</Version>.*|\1|p' "$root/Directory.Build.props")
 
-usage() { sed -n '2,/^set /s/^# \{0,1\}//p' "$root/release.sh"; }
+usage() { sed -n '2,/^set /s/^# \{0,1\}//p' "$root/hack/release.sh"; }
 fail() { echo "release.sh: $1" >&2; exit "${2:-1}"; }
 contains() { [[ " ${*:2} " == *" $1 "* ]]; } # contains WORD LIST...
 require() { command -v "$2" > /dev/null || fail "the part '$1' requires $2; install it, or name only the other parts"; }

@@ -4,13 +4,13 @@
 # It requires micromamba, which installs the programs of hack/site/environment.yaml in the user's cache folder.
 # Set SITE_URL to the address at which you publish the site. The sitemap and the page for status 404 need it.
 set -euo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")"
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 fail() { echo "site.sh: $1" >&2; exit "${2:-1}"; }
 
 case ${1:-} in
   '') ;;
-  --help | -h) sed -n '2,/^set /s/^# \{0,1\}//p' site.sh; exit 0 ;;
+  --help | -h) sed -n '2,/^set /s/^# \{0,1\}//p' hack/site.sh; exit 0 ;;
   *) fail "unknown argument $1; see site.sh --help" 2 ;;
 esac
 
@@ -27,8 +27,8 @@ fi
 export PATH=$tools/bin:$PATH PYTHONPYCACHEPREFIX=$tools/cache/python RUFF_NO_CACHE=true
 # Material warns about MkDocs 2, which the pinned versions exclude.
 export NO_MKDOCS_2_WARNING=1
-ruff check --quiet site
-ruff format --quiet --diff site
+ruff check --quiet hack/site
+ruff format --quiet --diff hack/site
 mypy --strict --no-error-summary --cache-dir "$tools/cache/mypy" hack/site/hooks
 mkdocs build --strict --config-file hack/site/mkdocs.yaml
 echo "To read the site, run: $tools/bin/python -m http.server --bind 127.0.0.1 --directory artifacts/site"

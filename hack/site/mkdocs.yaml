@@ -2,8 +2,8 @@
 site_name: GitOpsKafka
 site_description: Run Apache Kafka on Kubernetes from a Git repository.
 site_url: !ENV [SITE_URL, ""]
-docs_dir: ../docs
-site_dir: ../artifacts/site
+docs_dir: ../../docs
+site_dir: ../../artifacts/site
 
 theme:
   name: material

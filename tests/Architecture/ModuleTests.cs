@@ -59,7 +59,7 @@ public sealed partial class ModuleTests
 
     private static readonly string[] Modules =
     [
-        .. new DirectoryInfo(Path.Combine(Checkout.Root, "platform", "Kinds"))
+        .. new DirectoryInfo(Path.Combine(Checkout.Root, "core", "Kinds"))
             .GetDirectories()
             .Select(module => module.Name),
     ];

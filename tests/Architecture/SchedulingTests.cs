@@ -28,7 +28,7 @@ public sealed partial class SchedulingTests
     [Fact]
     public void No_kind_schedules_its_own_work()
     {
-        var root = Path.Combine(Checkout.Root, "controllers");
+        var root = Path.Combine(Checkout.Root, "worker");
         var found =
             from file in Directory.GetFiles(root, "*.cs", SearchOption.AllDirectories)
             let parts = Path.GetRelativePath(root, file).Split(Path.DirectorySeparatorChar)

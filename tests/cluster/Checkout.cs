@@ -18,14 +18,15 @@ public static class Checkout
     /// Returns the path of one of the product's programs: the published one if there is a published folder, otherwise
     /// the one from the same build configuration as the tests.
     /// </summary>
-    /// <param name="project">The project folder: cli, reconciler, worker, webhook, backup or ui.</param>
+    /// <param name="project">The program: cli, reconciler, worker, webhook, backup or ui.</param>
     public static string GetProgramPath(string project)
     {
         var build = new DirectoryInfo(AppContext.BaseDirectory);
         var assembly =
             project == "cli" ? "gitopskafka" : $"GitOpsKafka.{char.ToUpperInvariant(project[0])}{project[1..]}";
+        var folder = project == "ui" ? Path.Combine("console", "Ui") : project;
         return Path.Combine(
-            PublishedFolder ?? Path.Combine(Root, project, "bin", build.Parent!.Name, build.Name),
+            PublishedFolder ?? Path.Combine(Root, folder, "bin", build.Parent!.Name, build.Name),
             $"{assembly}.dll"
         );
     }

@@ -8,7 +8,7 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import PluginError
 from mkdocs.structure.files import File, Files
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 DOCS = ROOT / "docs"
 CODE_OR_LINK = re.compile(r"(?P<ticks>`+).+?(?P=ticks)|(?<=\]\()(?P<path>[\w.][\w./-]*)(?=[#)])", re.DOTALL)
 

@@ -16,7 +16,7 @@ public sealed partial class InstallationFileTests
     {
         var dependencies = TestDependencies.Current;
         Skip.If(dependencies.RenderToolsSkipReason is not null, dependencies.RenderToolsSkipReason);
-        var file = Path.Combine(Checkout.Root, "install", "installation.yaml");
+        var file = Path.Combine(Checkout.Root, "cli", "Install", "installation.yaml");
         using var overlay = new TempFolder("overlay");
         var manifests = Path.GetRelativePath(overlay.Path, Path.Combine(Checkout.Root, "manifests"));
         await File.WriteAllTextAsync(

@@ -81,7 +81,7 @@ public sealed class ProviderPolicyTests : IAsyncLifetime
         (await Cluster.Kubectl.ApplyAsync(Original, default)).EnsureSuccess();
         await using var policy = new PolicyWebhook(Cluster, FindDuplicateServiceAsync);
         await policy.EnforceAsync("services", Original.Replace("original", "copy", StringComparison.Ordinal));
-        var root = Path.Combine(Checkout.Root, "tests", "Unit", "Platform", "Rendering");
+        var root = Path.Combine(Checkout.Root, "tests", "Unit", "Core", "Rendering");
         var renderings = Directory
             .GetFiles(root, "Service.*.json", SearchOption.AllDirectories)
             .GroupBy(Path.GetDirectoryName, StringComparer.Ordinal)

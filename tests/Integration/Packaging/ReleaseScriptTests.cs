@@ -10,8 +10,8 @@ public sealed class ReleaseScriptTests : IDisposable
 
     private static readonly string[] Scripts =
     [
-        "release.sh",
-        "site.sh",
+        "hack/release.sh",
+        "hack/site.sh",
         "test.sh",
         "tests/kind/quick-start",
         "tests/runner/shards",

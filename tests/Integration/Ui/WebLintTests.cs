@@ -3,7 +3,7 @@ namespace GitOpsKafka.Tests.Integration.Ui;
 /// <summary>Checks the scripts and the stylesheets of the console.</summary>
 public sealed class WebLintTests
 {
-    private static readonly string Assets = Path.Combine(Checkout.Root, "ui", "Assets");
+    private static readonly string Assets = Path.Combine(Checkout.Root, "console", "Ui", "Assets");
 
     private static TestDependencies Dependencies => TestDependencies.Current;
 

@@ -106,7 +106,7 @@ public sealed partial class ValidateInputTests : IDisposable
     [Fact]
     public void Every_rule_id_in_the_source_code_is_in_the_catalog()
     {
-        string[] projects = ["platform", "adapters", "controllers", "reconciler", "worker", "webhook", "cli"];
+        string[] projects = ["core", "clients", "reconciler", "worker", "webhook", "cli"];
         var used = projects
             .SelectMany(name =>
                 Directory.GetFiles(Path.Combine(Checkout.Root, name), "*.cs", SearchOption.AllDirectories)

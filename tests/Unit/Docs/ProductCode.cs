@@ -1,6 +1,5 @@
 using System.Reflection;
 using GitOpsKafka.Cli;
-using GitOpsKafka.Cli.Run;
 using GitOpsKafka.Clients.Hosting;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Webhook;
@@ -15,13 +14,11 @@ internal static class ProductCode
 {
     private static readonly Type[] OneTypePerProject =
     [
-        typeof(PartitionId),
         typeof(PlatformEvent),
         typeof(SwitchTable),
         typeof(WorkerOptions),
         typeof(ReconcilerOptions),
         typeof(WebhookOptions),
-        typeof(AllInOne),
         typeof(RootCommandFactory),
     ];
 

@@ -64,7 +64,7 @@ public sealed partial class ReadmeTests
         );
 
         Assert.Contains(Path.Combine(Checkout.Root, "manifests", "monitoring", "rules.yaml"), files);
-        Assert.Contains(Path.Combine(Checkout.Root, "platform", "Status", "PodProblems.cs"), files);
+        Assert.Contains(Path.Combine(Checkout.Root, "core", "Status", "PodProblems.cs"), files);
         ManualPages.AssertNoProblems([.. problems]);
     }
 

@@ -10,7 +10,7 @@ namespace GitOpsKafka.Tests.Unit.Docs;
 /// </summary>
 internal static partial class ReasonScanner
 {
-    private static readonly string[] Projects = ["platform", "controllers", "reconciler", "worker"];
+    private static readonly string[] Projects = ["core", "reconciler", "worker"];
 
     /// <summary>The reasons that the code builds from parts, by the source text that builds them.</summary>
     private static readonly Dictionary<string, string[]> Composed = new(StringComparer.Ordinal)
