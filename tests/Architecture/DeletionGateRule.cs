@@ -93,10 +93,9 @@ internal static partial class DeletionGateRule
         if (name.StartsWith("System.", StringComparison.Ordinal))
             return name.StartsWith("System.Net.", StringComparison.Ordinal)
                 || name.StartsWith("System.IO.", StringComparison.Ordinal);
-        if (name.StartsWith("GitOpsKafka.Platform.", StringComparison.Ordinal))
+        if (name.StartsWith("GitOpsKafka.Core.", StringComparison.Ordinal))
             return type.Namespace == typeof(IKafkaAdmin).Namespace;
-        return !name.StartsWith("GitOpsKafka.Worker.", StringComparison.Ordinal)
-            && !name.StartsWith("GitOpsKafka.Core.Contracts.", StringComparison.Ordinal);
+        return !name.StartsWith("GitOpsKafka.Worker.", StringComparison.Ordinal);
     }
 
     private static string NameOf(MethodReference call) => $"{call.DeclaringType.Name}.{call.Name}";

@@ -20,7 +20,6 @@ internal sealed record Module(string Name, params string[] Uses)
                 "reconciler/Git/",
                 "reconciler/Rendering/",
                 "worker/Setup/",
-                "install/",
                 "cli/Check/",
                 "cli/Install/",
             ],
@@ -81,8 +80,10 @@ internal sealed record Module(string Name, params string[] Uses)
     {
         var folder = file.Split('/') switch
         {
-            ["platform", "Kinds", var name, _, ..] => name,
-            [not "platform", var name, _, ..] => name,
+            ["core", "Kinds", var name, _, ..] => name,
+            ["clients", "Observers", var name, _, ..] => name,
+            ["console", _, var name, _, ..] => name,
+            [not "core", var name, _, ..] => name,
             _ => null,
         };
         return Array.Find(All, module => module.Parts.Any(part => file.StartsWith(part, StringComparison.Ordinal)))

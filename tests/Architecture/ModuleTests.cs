@@ -13,24 +13,15 @@ public sealed partial class ModuleTests
 
     private static readonly string[] Projects =
     [
-        "contracts",
-        "platform",
-        "network",
-        "kafka",
-        "adapters",
-        "observers",
-        "controllers",
+        "core",
+        "clients",
         "reconciler",
         "worker",
         "webhook",
-        "queries",
-        "ui",
         "backup",
-        "import",
-        "install",
-        "standalone",
+        "console/Queries",
+        "console/Ui",
         "cli",
-        "simulation",
     ];
 
     /// <summary>The paths that combine several modules, and the modules that they use.</summary>
@@ -43,7 +34,7 @@ public sealed partial class ModuleTests
         // The resources that GitOpsKafka creates for its own event topic.
         ("core/EventClusters/", ["Clusters", "ExternalClusters", "Topics", "Users"]),
         // The importer, which writes manifests of each kind.
-        ("import/", [AnyModule]),
+        ("cli/Import/", [AnyModule]),
         // The risk that the retention of a mirror adds to a plan.
         ("cli/Plans/", ["Mirrors"]),
         // The page of a topic shows its backups.
@@ -51,10 +42,10 @@ public sealed partial class ModuleTests
         // The overview of the console shows clusters with their topics, and sources.
         ("console/Queries/Overview/", ["Clusters", "ExternalClusters", "Sources", "Topics"]),
         // The console has a page for each kind.
-        ("ui/", [AnyModule]),
+        ("console/Ui/", [AnyModule]),
         // The demo and its simulated servers.
         ("cli/Demo/", [AnyModule]),
-        ("simulation/", [AnyModule]),
+        ("cli/Simulation/", [AnyModule]),
     ];
 
     private static readonly string[] Modules =
@@ -123,6 +114,19 @@ public sealed partial class ModuleTests
         Assert.True(files.Count is > 0 and <= 15, string.Join('\n', files));
     }
 
+    /// <summary>A global using would hide from this class which files use the module.</summary>
+    [Fact]
+    public void No_module_is_a_global_using() =>
+        Assert.Empty(
+            ModulesUsedIn(
+                from project in Projects
+                from file in Directory.GetFiles(Path.Combine(Checkout.Root, project), "*.*pro*")
+                from line in File.ReadLines(file)
+                where line.Contains("<Using ", StringComparison.Ordinal)
+                select line
+            )
+        );
+
     [Fact]
     public void Exceptions_are_few() => Assert.InRange(Exceptions.Length, 1, 11);
 
@@ -139,9 +143,12 @@ public sealed partial class ModuleTests
     public void Every_product_project_is_checked() =>
         Assert.Equal(
             new DirectoryInfo(Checkout.Root)
-                .GetDirectories()
-                .Where(folder => folder.GetFiles("*.csproj").Length > 0)
-                .Select(folder => folder.Name)
+                .GetFiles("*.csproj", new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 2 })
+                .Select(project =>
+                    Path.GetRelativePath(Checkout.Root, project.DirectoryName!)
+                        .Replace(Path.DirectorySeparatorChar, '/')
+                )
+                .Where(folder => folder.Split('/')[0] is not ("tests" or "artifacts"))
                 .Order(),
             Projects.Order()
         );
@@ -167,7 +174,7 @@ public sealed partial class ModuleTests
         from project in Projects
         from file in Directory.GetFiles(Path.Combine(Checkout.Root, project), "*.cs", SearchOption.AllDirectories)
         let parts = Path.GetRelativePath(Checkout.Root, file).Split(Path.DirectorySeparatorChar)
-        where parts[1] is not ("bin" or "obj")
+        where !parts.Contains("bin") && !parts.Contains("obj")
         select string.Join('/', parts);
 
     /// <summary>Returns the modules whose namespace appears in the code, or whose kind appears as a string.</summary>
@@ -181,10 +188,7 @@ public sealed partial class ModuleTests
             .Where(Modules.Contains)
             .Distinct();
 
-    [GeneratedRegex(
-        @"\b(Kinds|Observers|Controllers)\.(?<module>\w+)|""(?<string>\w+)""",
-        RegexOptions.ExplicitCapture
-    )]
+    [GeneratedRegex(@"\b(Kinds|Observers|Worker)\.(?<module>\w+)|""(?<string>\w+)""", RegexOptions.ExplicitCapture)]
     private static partial Regex NamespaceOrString();
 
     [GeneratedRegex(@"(ServerPolicy|Identity|other)\.IsExternal\b|\|\| IsExternal\b|IsExternal \|\|")]

@@ -87,11 +87,9 @@ public sealed class OwnershipCheckTests
         Assert.Equal(write == nameof(IKubernetesApi.CreateAsync) ? "AlreadyExists" : "NameTaken", rejection.Reason);
     }
 
-    [Theory]
-    [InlineData(typeof(OwnedKubernetes))]
-    [InlineData(typeof(WorkerServices))]
-    public void Worker_reaches_Kubernetes_only_through_the_decorated_port(Type member) =>
-        Assert.Empty(FindOtherClients(member.Assembly));
+    [Fact]
+    public void Worker_reaches_Kubernetes_only_through_the_decorated_port() =>
+        Assert.Empty(FindOtherClients(typeof(WorkerServices).Assembly));
 
     [Fact]
     public void Use_of_another_client_is_recognized() =>
@@ -104,7 +102,7 @@ public sealed class OwnershipCheckTests
             .GetFiles(AppContext.BaseDirectory, "*.dll")
             .Where(file =>
                 Path.GetFileName(file).Split('.')
-                    is ["GitOpsKafka" or "gitopskafka", not ("Controllers" or "Tests" or "TestCluster"), ..]
+                    is ["GitOpsKafka" or "gitopskafka", not ("Tests" or "TestCluster"), ..]
             )
             .SelectMany(FindUncheckedWriters)
             .ToList();
@@ -119,6 +117,7 @@ public sealed class OwnershipCheckTests
         return
         [
             .. from type in module.Types
+            where module.Assembly.Name.Name != WorkerHost.Root || WorkerHost.Contains(type.Namespace)
             let calls = CallsOf(type).ToList()
             where calls.Exists(call => call.DeclaringType.Name == nameof(IKubernetesApi) && !Reads.Contains(call.Name))
             where !calls.Exists(call => call.DeclaringType.Name == nameof(InstallationObjects))

@@ -38,7 +38,7 @@ public sealed class PodGateTests
     [Fact]
     public void Only_the_gate_deletes_pods()
     {
-        var violations = FindUses(typeof(PodGate)).Concat(FindUses(typeof(WorkerServices))).Except(Allowed).ToList();
+        var violations = FindUses(typeof(PodGate)).Except(Allowed).ToList();
 
         Assert.True(
             violations.Count == 0,

@@ -8,64 +8,29 @@ using Assembly = System.Reflection.Assembly;
 namespace GitOpsKafka.Tests.Architecture;
 
 /// <summary>
-/// Enforces the allowed project references. The platform and the Kafka client share only the contracts. The adapters
-/// depend on both, the controllers and the processes depend on the adapters, and the CLI may depend on all of them.
+/// Enforces the allowed project references. The clients depend on the core, the processes depend on the clients, and
+/// the CLI may depend on all of them. <see cref="LayerTests"/> enforces the boundaries within a project.
 /// </summary>
 public sealed class ReferenceTests
 {
-    private static readonly Assembly Contracts = Assembly.Load("GitOpsKafka.Core.Contracts");
-    private static readonly Assembly Platform = Assembly.Load("GitOpsKafka.Platform");
-    private static readonly Assembly Adapters = Assembly.Load("GitOpsKafka.Adapters");
-    private static readonly Assembly Reconciler = Assembly.Load("GitOpsKafka.Reconciler");
-    private static readonly Assembly Worker = Assembly.Load("GitOpsKafka.Worker");
-    private static readonly Assembly Webhook = Assembly.Load("GitOpsKafka.Webhook");
-    private static readonly Assembly Simulation = Assembly.Load("GitOpsKafka.Cli.Simulation");
+    private static readonly Assembly Core = Assembly.Load("GitOpsKafka.Core");
+    private static readonly string[] Libraries = ["GitOpsKafka.Core", "GitOpsKafka.Clients"];
 
     private static readonly ArchUnitNET.Domain.Architecture LoadedArchitecture = new ArchLoader()
-        .LoadAssemblies(Contracts, Platform, Adapters, Reconciler, Worker, Webhook, Simulation)
+        .LoadAssemblies(Core)
         .Build();
-
-    private static readonly string[] Core = ["GitOpsKafka.Core.Contracts", "GitOpsKafka.Platform"];
-    private static readonly string[] Clients =
-    [
-        .. Core,
-        "GitOpsKafka.Clients.Network",
-        "GitOpsKafka.Clients.Kafka.Calls",
-    ];
 
     public static TheoryData<string, string[]> AllowedReferences =>
         new()
         {
-            { "GitOpsKafka.Core.Contracts", [] },
-            { "GitOpsKafka.Platform", ["GitOpsKafka.Core.Contracts"] },
-            { "GitOpsKafka.Clients.Network", [] },
-            { "GitOpsKafka.Clients.Kafka.Calls", ["GitOpsKafka.Core.Contracts", "GitOpsKafka.Clients.Network"] },
-            { "GitOpsKafka.Adapters", Clients },
-            { "GitOpsKafka.Clients.Observers", Core },
-            { "GitOpsKafka.Worker", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Clients.Observers"] },
-            { "GitOpsKafka.Reconciler", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Clients.Observers"] },
-            { "GitOpsKafka.Worker", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Worker"] },
-            { "GitOpsKafka.Webhook", [.. Clients, "GitOpsKafka.Adapters"] },
-            { "GitOpsKafka.Queries", [.. Clients, "GitOpsKafka.Adapters"] },
-            { "GitOpsKafka.Ui", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Queries"] },
-            { "GitOpsKafka.Backup", [.. Clients, "GitOpsKafka.Adapters"] },
-            { "GitOpsKafka.Cli.Import", [.. Clients, "GitOpsKafka.Adapters"] },
-            { "GitOpsKafka.Cli.Install", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Queries"] },
-            { "GitOpsKafka.Cli.Simulation", Core },
-            {
-                "GitOpsKafka.Cli.Run",
-                [
-                    .. Clients,
-                    "GitOpsKafka.Adapters",
-                    "GitOpsKafka.Worker",
-                    "GitOpsKafka.Reconciler",
-                    "GitOpsKafka.Worker",
-                    "GitOpsKafka.Webhook",
-                    "GitOpsKafka.Queries",
-                    "GitOpsKafka.Ui",
-                    "GitOpsKafka.Cli.Simulation",
-                ]
-            },
+            { "GitOpsKafka.Core", [] },
+            { "GitOpsKafka.Clients", ["GitOpsKafka.Core"] },
+            { "GitOpsKafka.Reconciler", Libraries },
+            { "GitOpsKafka.Worker", Libraries },
+            { "GitOpsKafka.Webhook", Libraries },
+            { "GitOpsKafka.Backup", Libraries },
+            { "GitOpsKafka.Queries", Libraries },
+            { "GitOpsKafka.Ui", [.. Libraries, "GitOpsKafka.Queries"] },
         };
 
     [Theory]
@@ -97,8 +62,8 @@ public sealed class ReferenceTests
     [InlineData("LibGit2Sharp")]
     [InlineData("MassTransit")]
     [InlineData("Microsoft.AspNetCore")]
-    public void Platform_references_no_network_library(string library) =>
-        Assert.DoesNotContain(Platform.GetReferencedAssemblies(), name =>
+    public void Core_references_no_network_library(string library) =>
+        Assert.DoesNotContain(Core.GetReferencedAssemblies(), name =>
             name.Name!.StartsWith(library, StringComparison.Ordinal)
         );
 
@@ -112,24 +77,7 @@ public sealed class ReferenceTests
         );
 
     [Fact]
-    public void Contracts_reference_only_the_base_library() =>
-        Assert.All(Contracts.GetReferencedAssemblies(), name =>
-            Assert.StartsWith("System.", name.Name, StringComparison.Ordinal)
-        );
-
-    /// <summary>The test reads the lock file, because an assembly does not show the use of a constant.</summary>
-    [Fact]
-    public void Kafka_client_builds_without_the_platform() =>
-        Assert.DoesNotContain(
-            "GitOpsKafka.Platform",
-            File.ReadAllText(Path.Combine(Checkout.Root, "kafka", "packages.lock.json")),
-            StringComparison.OrdinalIgnoreCase
-        );
-
-    [Theory]
-    [InlineData("GitOpsKafka.Core.Contracts")]
-    [InlineData("GitOpsKafka.Platform")]
-    public void Core_uses_no_files_sockets_timers_or_processes(string project)
+    public void Core_uses_no_files_sockets_timers_or_processes()
     {
         string[] ioTypes =
         [
@@ -143,7 +91,7 @@ public sealed class ReferenceTests
         ];
 
         var violations = LoadedArchitecture
-            .Types.Where(type => type.Assembly.Name.StartsWith(project, StringComparison.Ordinal))
+            .Types.Where(type => type.Assembly.Name.StartsWith("GitOpsKafka.Core", StringComparison.Ordinal))
             .SelectMany(type =>
                 type.Dependencies.Select(dependency => $"{type.FullName} uses {dependency.Target.FullName}")
             )
@@ -151,13 +99,6 @@ public sealed class ReferenceTests
 
         Assert.Empty(violations);
     }
-
-    [Fact]
-    public void Webhook_does_not_reference_the_Kafka_client() =>
-        Assert.DoesNotContain(Webhook.GetReferencedAssemblies(), name =>
-            name.Name!.StartsWith("Confluent", StringComparison.Ordinal)
-            || name.Name == "GitOpsKafka.Clients.Kafka.Calls"
-        );
 
     [Fact]
     public void Pure_logic_does_not_depend_on_ports()
@@ -179,12 +120,12 @@ public sealed class ReferenceTests
 
         var rule = Types()
             .That()
-            .ResideInNamespaceMatching($@"^GitOpsKafka\.Platform\.({string.Join('|', pureNamespaces)})")
+            .ResideInNamespaceMatching($@"^GitOpsKafka\.Core\.({string.Join('|', pureNamespaces)})")
             .Should()
             .NotDependOnAny(
                 Types()
                     .That()
-                    .ResideInNamespaceMatching(@"^GitOpsKafka\.Platform\.Ports")
+                    .ResideInNamespaceMatching(@"^GitOpsKafka\.Core\.Ports")
                     .Or()
                     .Are(typeof(ServerApiException), typeof(IKafkaQuery<>))
             );
@@ -193,13 +134,13 @@ public sealed class ReferenceTests
     }
 
     [Fact]
-    public void Generic_platform_code_does_not_depend_on_a_module()
+    public void Generic_core_code_does_not_depend_on_a_module()
     {
         // These types are specific to a module, but are not in its folder. Do not add to this list.
         string[] exceptions = ["GitOpsKafka.Core.Ports.ISchemaRegistry"];
 
         var dependents = LoadedArchitecture
-            .Types.Where(type => type.FullName.StartsWith("GitOpsKafka.Platform.", StringComparison.Ordinal))
+            .Types.Where(type => type.FullName.StartsWith("GitOpsKafka.Core.", StringComparison.Ordinal))
             .Where(type => !IsInModule(type) && type.FullName != "GitOpsKafka.Core.Kinds.BuiltInKinds")
             // The event cluster is not generic code. It consists of resources of three kinds.
             .Where(type => !type.FullName.StartsWith("GitOpsKafka.Core.EventClusters.", StringComparison.Ordinal))

@@ -19,7 +19,7 @@ public sealed partial class SchedulingTests
         "Undeclared/UndeclaredChangeScanner.cs",
         "Users/Rotations/BrokerPropagation.cs",
         // The runner waits between the steps of a change.
-        "Runner/ProgressDeadlineFactory.cs",
+        "Runner/Waiting/ProgressDeadlineFactory.cs",
         // These run once when the worker starts.
         "Deletions/DeletionCheck.cs",
         "Runner/KindControllerCheck.cs",
@@ -32,7 +32,8 @@ public sealed partial class SchedulingTests
         var found =
             from file in Directory.GetFiles(root, "*.cs", SearchOption.AllDirectories)
             let parts = Path.GetRelativePath(root, file).Split(Path.DirectorySeparatorChar)
-            where parts[0] is not ("bin" or "obj" or "Scheduling") && Scheduling().IsMatch(File.ReadAllText(file))
+            where parts[0] is not ("bin" or "obj" or "Scheduling") && !WorkerHost.Folders.Contains(parts[0])
+            where Scheduling().IsMatch(File.ReadAllText(file))
             select string.Join('/', parts);
 
         Assert.Equal(Exceptions.Order(StringComparer.Ordinal), found.Order(StringComparer.Ordinal));
