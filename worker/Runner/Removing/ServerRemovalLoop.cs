@@ -1,6 +1,6 @@
 using GitOpsKafka.Worker.Deletions;
 
-namespace GitOpsKafka.Worker.Runner;
+namespace GitOpsKafka.Worker.Runner.Removing;
 
 /// <summary>
 /// Removes the user or connector of a terminating resource from its cluster, and then removes the finalizer.

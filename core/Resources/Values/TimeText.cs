@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Core.Resources;
+namespace GitOpsKafka.Core.Resources.Values;
 
 /// <summary>Parses timestamps independently of the machine. A time without a zone is in UTC. Pure.</summary>
 public static class TimeText
