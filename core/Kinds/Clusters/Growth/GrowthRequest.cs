@@ -14,6 +14,10 @@ public sealed record GrowthRequest
     public override string ToString() =>
         string.Join(',', Sizes.Select(size => $"{size.Key}={size.Value}").Order(StringComparer.Ordinal));
 
+    public string Describe() =>
+        $"grow {string.Join(", ", Sizes.Take(3).Select(size => $"{size.Key} to {size.Value}"))}"
+        + (Sizes.Count > 3 ? $" and {Print.Count(Sizes.Count - 3, "other PVC")}" : "");
+
     /// <summary>Returns the names of the PVCs whose growth is requested.</summary>
     public static HashSet<string> PendingIn(KubeObject live, ObservedState observed) =>
         [
@@ -24,10 +28,8 @@ public sealed record GrowthRequest
 
     public static Advice Advise(IReadOnlyDictionary<string, Quantity> sizes, string reason, AutomationMode mode)
     {
-        var action =
-            $"grow {string.Join(", ", sizes.Take(3).Select(size => $"{size.Key} to {size.Value}"))}"
-            + (sizes.Count > 3 ? $" and {Print.Count(sizes.Count - 3, "other PVC")}" : "");
-        return new Advice(ClusterRequest.Grow, new GrowthRequest { Sizes = sizes }, action, reason, mode);
+        var request = new GrowthRequest { Sizes = sizes };
+        return new Advice(ClusterRequest.Grow, request, request.Describe(), reason, mode);
     }
 
     /// <summary>A replaced node needs as much space as before, and it replicates faster than volumes grow.</summary>
