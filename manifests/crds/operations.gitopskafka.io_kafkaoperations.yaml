@@ -190,7 +190,7 @@ spec:
                           format: int32
                         x-kubernetes-list-type: atomic
                       fill:
-                        description: The IDs of the brokers that receive their share. If both lists are empty, all brokers are balanced.
+                        description: The IDs of the brokers that receive their share. If both lists are empty, all do.
                         type: array
                         items:
                           type: integer
