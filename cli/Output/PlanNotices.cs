@@ -1,6 +1,4 @@
 using GitOpsKafka.Clients.Observers;
-using GitOpsKafka.Core.Kinds.Mirrors;
-using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Core.Planning.FollowUps;
 
 namespace GitOpsKafka.Cli.Output;
@@ -54,7 +52,6 @@ internal sealed record PlanNotices(
     /// <summary>The commit that stands in for the live state; null for a live plan.</summary>
     public string? Base { get; init; }
 
-    /// <summary>Returns the notices that a live plan and a plan against a base have in common.</summary>
     public static PlanNotices Of(
         Plan plan,
         Revision revision,
@@ -82,22 +79,8 @@ internal sealed record PlanNotices(
             where entry.Value.Unchecked is not null
             orderby entry.Key
             select $"{entry.Key}: {entry.Value.Unchecked}";
-        var retention = new MirrorRetention(plan, revision, observed);
-        var followUps = new FollowUpPlanning(plan, revision, observed);
-        List<string> warnings =
-        [
-            .. violations[Severity.Warn],
-            .. ExternalPreview.FindDeferredRisks(plan, revision, observed),
-            .. retention.FindWarnings(),
-        ];
-        return new PlanNotices([.. violations[Severity.Deny]], warnings, unknown)
+        return new PlanNotices([.. violations[Severity.Deny]], [.. violations[Severity.Warn]], unknown)
         {
-            FollowUps = followUps.List(),
-            Notes =
-            [
-                .. ApprovalPreview.Of(plan, observed),
-                .. followUps.CanceledDeletions.Select(key => $"{key}: its manifest cancels the delayed deletion"),
-            ],
             Previews = previews,
             CountedWarnings = [.. unrelated],
             Unchecked =
@@ -105,7 +88,6 @@ internal sealed record PlanNotices(
                 .. UncheckedChanges.Of(plan, revision, observed),
                 .. UncheckedChanges.DescribeUnvalidated(unvalidated),
                 .. inconclusive,
-                .. retention.FindUnchecked(),
             ],
         };
     }

@@ -1,6 +1,5 @@
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Clients.Observers;
 using GitOpsKafka.Core.Kinds.Mirrors;
 using GitOpsKafka.Queries.Resources;
@@ -29,8 +28,8 @@ internal sealed class LivePlanner(CliServices services, PlanRequest request)
         plan = IgnoredManifest.AddReportedBlocks(ExternalPreview.Refine(plan, revision, observed), observed);
         var writes = new WritePreview(kubernetes.Api, notes.Add);
         previews = await writes.AddToAsync(previews, plan, observed, cancellationToken);
-        var notices = PlanNotices.Of(plan, revision, observed, unknown, previews);
-        return new PreviewedPlan(plan, revision, observed, notices with { Notes = [.. notes, .. notices.Notes] });
+        var preview = PreviewedPlan.Of(plan, revision, observed, unknown, previews);
+        return preview with { Notices = preview.Notices with { Notes = [.. notes, .. preview.Notices.Notes] } };
     }
 
     /// <param name="onMissing">Receives the notice that the source is not installed.</param>

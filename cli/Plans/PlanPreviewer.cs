@@ -64,10 +64,9 @@ internal sealed class PlanPreviewer(CliServices services, PlanRequest request)
                 var plan = Planner.Preview(revision, applied.State, policy);
                 plan = ExternalPreview.Refine(plan, revision, applied.State);
                 var previews = new Dictionary<ResourceKey, ChangePreview>();
-                var notices = PlanNotices.Of(plan, revision, applied.State, [], previews);
-                notices = applied.AddTo(notices, plan, revision);
-                notices = new ReleasedLosses(planner, applied, revision).AddTo(notices, plan);
-                return new PreviewedPlan(plan, revision, applied.State, notices);
+                var preview = PreviewedPlan.Of(plan, revision, applied.State, [], previews);
+                var notices = applied.AddTo(preview.Notices, plan, revision);
+                return preview with { Notices = new ReleasedLosses(planner, applied, revision).AddTo(notices, plan) };
             }
         }
 
