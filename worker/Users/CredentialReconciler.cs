@@ -4,7 +4,6 @@ using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Core.Kinds.Users.Logins;
 using GitOpsKafka.Core.Kinds.Users.Rendering;
 using GitOpsKafka.Core.Kinds.Users.Rotations;
-using GitOpsKafka.Worker.Users.Rotations;
 using GitOpsKafka.Worker.Writes;
 
 namespace GitOpsKafka.Worker.Users;
@@ -193,15 +192,7 @@ internal sealed class CredentialReconciler(
         var handled = previousSecret?.Annotation(MetadataKeys.Rotate);
         var request = run.Rotation;
         var isRequested = request is not null && request != handled;
-        // A lost or inherited certificate has the same name, so the next change must rotate to another one.
-        var isDeferred =
-            isRequested
-            && run.IsRotationRequested
-            && CertificateNames.MayBeRenamed(user, access)
-            && RotationNames.FitsCertificateSuffix(user)
-            && (stored is not null || (previousSecret is null && user.Status?.UserName is not null));
-        var mustRotate =
-            (isRequested && !isDeferred) || RotationSecrets.HasCertificateOfAnotherName(user, previousSecret);
+        var mustRotate = isRequested || RotationSecrets.HasCertificateOfAnotherName(user, previousSecret);
         var (credential, wait) = await ResolveCredentialAsync(
             run,
             user,
@@ -213,7 +204,7 @@ internal sealed class CredentialReconciler(
             return wait;
         var state = stored is null ? null : new RotationState(user.UserName, stored, Request: null);
         var password = UserCredential.Read(previousSecret, ListenerAuthenticationType.ScramSha512);
-        return new(new Choice(credential, state, password, isDeferred ? handled : request ?? handled));
+        return new(new Choice(credential, state, password, request ?? handled));
     }
 
     /// <summary>Returns the Secret with the credential that a user keeps or inherits, or null if there is none.</summary>

@@ -139,8 +139,9 @@ internal sealed class UserController(
         }
 
         var live = run.Resource.Live!;
+        var inKafka = await reader.ReadPasswordsAsync(run, observed, cancellationToken);
         // Everything but the rotation continues while that waits for its record.
-        var unstarted = await rotations.BeginAsync(run, access, cancellationToken);
+        var unstarted = await rotations.BeginAsync(run, access, inKafka, cancellationToken);
         if (unstarted is StepResult.Replan)
             return unstarted;
         run.IsFirst |= live.Status.UserName is null;
@@ -148,7 +149,6 @@ internal sealed class UserController(
         var authorizer = WaitForAuthorizer(user, change);
         if (rotatesGracefully && authorizer is not null)
             return authorizer;
-        var inKafka = await reader.ReadPasswordsAsync(run, observed, cancellationToken);
         var isGenerated = user.Spec.Authentication is { Password: null };
         if (isGenerated && !policy.HasManagedSecurity && propagation.AllowForLag(run, inKafka) is { } lag)
             return lag;

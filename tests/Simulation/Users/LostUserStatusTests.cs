@@ -58,6 +58,7 @@ public sealed class LostUserStatusTests
             await platform.AnnotateAsync(Export, platform.SuggestionOf(Export));
             await platform.AnnotateAsync(Export, value: null);
             var first = platform.Kafka.Users.PasswordOf("export")!;
+            Assert.False(platform.Kafka.Accepts("export", "legacy"));
             var topic = new AclResource { Type = AclResourceType.Topic, Name = "ledger" };
 
             await RemoveStatusAsync(platform);
@@ -76,7 +77,7 @@ public sealed class LostUserStatusTests
             Assert.Null(platform.BlockOf(Export));
             Assert.Empty(platform.Kafka.Users.View("export")["export"].Acls);
             Assert.False(platform.Kafka.Accepts("export", first));
-            Assert.Equal(["first Skipped", "second Succeeded"], DescribeRotations(platform));
+            Assert.Equal(["first Succeeded", "second Succeeded"], DescribeRotations(platform));
         });
 
     private static void RunWithLogin(Func<GuardedPlatform, Task> scenario) =>

@@ -31,8 +31,7 @@ internal sealed class CertificateNames(
         var hasAccess = live.Status.UserName is not null && NewerCertificates.AllowAccess(inKafka.Acls);
         if (!MayBeRenamed(user, access))
             return false;
-        var request = RotationNames.FitsCertificateSuffix(user) ? run.Rotation : null;
-        if (live.Status.HasCertificate && request is not null && run.IsRotationRequested)
+        if (run.IsRotationRequested && RotationNames.FitsCertificateSuffix(user))
             return true;
         if (live.Status.HasCertificate && hasAccess)
             return false;
@@ -51,13 +50,26 @@ internal sealed class CertificateNames(
             || RotationSecrets.Read(user, secret) is not { } stored
         )
             return false;
-        if (request is not null && request != stored.Request)
-            return true;
         var later =
             stored.UserName != user.UserName
                 ? stored.UserName
                 : await NewerCertificates.FindNameAsync(kafka.For(user.ClusterKey), user, stored, cancellationToken);
         return later is not null && !await identities.HasOtherOwnerAsync(live, later, cancellationToken);
+    }
+
+    /// <summary>Returns the names of a user that have ACLs, even if its Secret and its status have lost them.</summary>
+    public async Task<List<string>> FindGrantedAsync(KubeObject live, CancellationToken cancellationToken)
+    {
+        var user = ResourceJson.Read<KafkaUser>(live.Json);
+        var admin = kafka.For(user.ClusterKey);
+        var names = new List<string>();
+        foreach (var name in await NewerCertificates.ListNamesAsync(admin, user, cancellationToken))
+        {
+            if (!await identities.HasOtherOwnerAsync(live, name, cancellationToken))
+                names.Add(name);
+        }
+
+        return names;
     }
 
     /// <summary>
@@ -177,17 +189,23 @@ internal sealed class CertificateNames(
         {
             names = names.Prepend(RotationNames.SuccessorOf(user, issued));
         }
+        else
+        {
+            // A name with ACLs may belong to the lost certificate.
+            names = names.Except(await FindGrantedAsync(live, cancellationToken), StringComparer.Ordinal);
+        }
 
         return (null, names.First(name => name != inSecret && name != current && !revoked.Contains(name)));
     }
 
     private static bool IsRotatedImmediately(UserRun run, KafkaUser user, RotationState? stored)
     {
-        if (user.Spec.Authentication?.Rotation is not null || !RotationNames.FitsCertificateSuffix(user))
+        // A grace period needs the name of the previous certificate.
+        var isNameKnown = stored is not null || user.Status?.Credentials?.ActiveUserName is not null;
+        var isGraceful = user.Spec.Authentication?.Rotation is not null && isNameKnown;
+        if (isGraceful || !RotationNames.FitsCertificateSuffix(user))
             return false;
-        return stored is null
-            ? run.Resource.Live!.Status.HasCertificate && run.IsRotationRequested
-            : run.Rotation is not null && run.Rotation != stored.Request;
+        return stored is null ? run.IsRotationRequested : run.Rotation is not null && run.Rotation != stored.Request;
     }
 
     /// <summary>A user that works in this cluster must not lose its name to the history of an earlier one.</summary>

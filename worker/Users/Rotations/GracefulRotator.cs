@@ -14,6 +14,7 @@ internal sealed class GracefulRotator(
     IKubernetesApi kubernetes,
     IKafkaAdminProvider kafka,
     CredentialReconciler credentials,
+    PredecessorSecrets predecessors,
     PasswordVerifier verifier,
     UserHistories histories,
     CertificateNames certificateNames,
@@ -43,7 +44,8 @@ internal sealed class GracefulRotator(
         }
 
         var liveSecret = await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken);
-        CredentialReconciler.EnsureOwned(user, liveSecret);
+        if (!run.IsRotationRequested || !await predecessors.MayShareAsync(user, liveSecret, cancellationToken))
+            CredentialReconciler.EnsureOwned(user, liveSecret);
         var currentSecret = await credentials.FindCurrentSecretAsync(user, liveSecret, cancellationToken);
         var found = await FindStartAsync(run, RotationSecrets.Read(user, currentSecret), access, cancellationToken);
         var check = inKafka.AreNewerThan(user, found.Stored)
@@ -143,9 +145,9 @@ internal sealed class GracefulRotator(
             access,
             cancellationToken
         );
-        // The status may not list a name that Kafka suggested, which must lose its access when it is replaced.
-        if (replacement is not null && newer is not null)
-            unknown = [.. unknown, newer];
+        // The status may not list every name that has ACLs, and each must lose its access when it is replaced.
+        if (replacement is not null && (newer is not null || run.IsRotationRequested))
+            unknown = [.. unknown, .. await certificateNames.FindGrantedAsync(run.Resource.Live, cancellationToken)];
         var start = new RotationStart(valid, isRequested, unknown) { Replacement = replacement };
         if (valid is null)
             return start;

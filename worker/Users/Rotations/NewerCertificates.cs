@@ -41,20 +41,9 @@ internal static class NewerCertificates
         if (await HasAclsAsync(admin, stored.UserName, cancellationToken))
             return null;
 
-        string?[] notNewer =
-        [
-            RotationNames.AlternateOf(user.UserName),
-            stored.UserName,
-            stored.Previous?.UserName,
-            user.Status?.Credentials?.Previous?.UserName,
-        ];
-        var all = await admin.DescribeUsersAsync(null, cancellationToken);
-        var names = all.Where(entry =>
-                AllowAccess(entry.Value.Acls) && RotationNames.IsNameOf(user.UserName, entry.Key)
-            )
-            .Select(entry => entry.Key)
-            .Where(name => !notNewer.Contains(name, StringComparer.Ordinal))
-            .ToList();
+        string?[] notNewer = [stored.UserName, stored.Previous?.UserName, user.Status?.Credentials?.Previous?.UserName];
+        var names = await ListNamesAsync(admin, user, cancellationToken);
+        names.RemoveAll(name => notNewer.Contains(name, StringComparer.Ordinal));
         // A recreated user starts with its own name again, which is older than any rotated name beside it.
         if (names.Count > 1)
             names.Remove(user.UserName);
@@ -68,6 +57,18 @@ internal static class NewerCertificates
             );
         return names.SingleOrDefault();
     }
+
+    /// <summary>Returns the names with ACLs that a certificate of the user can have.</summary>
+    public static async Task<List<string>> ListNamesAsync(
+        IKafkaAdmin admin,
+        KafkaUser user,
+        CancellationToken cancellationToken
+    ) =>
+        (await admin.DescribeUsersAsync(null, cancellationToken))
+            .Where(entry => AllowAccess(entry.Value.Acls))
+            .Select(entry => entry.Key)
+            .Where(name => name == user.UserName || RotationNames.FindCertificateOwner(name) == user.UserName)
+            .ToList();
 
     /// <summary>Ends the grace period of a certificate that has lost its ACLs while the current one has them.</summary>
     public static async Task<RotationState?> WithoutRevokedAsync(

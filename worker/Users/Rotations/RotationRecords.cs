@@ -17,6 +17,7 @@ internal sealed class RotationRecords(
     OperationRunner runner,
     OperationRecorder recorder,
     CredentialReconciler credentials,
+    CertificateNames certificateNames,
     UserHistories histories,
     TimeProvider time,
     ILogger<RotationRecords> logger
@@ -48,7 +49,12 @@ internal sealed class RotationRecords(
 
     /// <summary>Sets the rotation of a step, and marks its record as running.</summary>
     /// <returns>Why the rotation cannot start, or that the step must be repeated; otherwise null.</returns>
-    public async Task<StepResult?> BeginAsync(UserRun run, ClientAccess access, CancellationToken cancellationToken)
+    public async Task<StepResult?> BeginAsync(
+        UserRun run,
+        ClientAccess access,
+        KafkaPasswords inKafka,
+        CancellationToken cancellationToken
+    )
     {
         run.Rotation = null;
         run.IsRotationRequested = false;
@@ -64,8 +70,13 @@ internal sealed class RotationRecords(
         var secret = await credentials.FindStoredSecretAsync(user, own, cancellationToken);
         var stored = RotationSecrets.Read(user, secret);
         var handled = secret is null ? live.Status.Rotation : secret.Annotation(MetadataKeys.Rotate);
-        // A first credential satisfies every request.
-        var isSatisfied = value == handled || (stored is null && live.Status.UserName is null);
+        // A first credential satisfies every request. A missing Secret and status do not prove that it is the first.
+        var isFirst = stored is null && live.Status.UserName is null && inKafka.Iterations.Count == 0;
+        if (isFirst && CertificateNames.MayBeRenamed(user, access))
+            isFirst =
+                (await histories.ReadAsync(user, cancellationToken)).Certificates.Count == 0
+                && (await certificateNames.FindGrantedAsync(live, cancellationToken)).Count == 0;
+        var isSatisfied = value == handled || isFirst;
         if (isSatisfied)
             run.Rotation = value;
         try

@@ -4,6 +4,7 @@ using GitOpsKafka.Core.Kinds.Users;
 using GitOpsKafka.Core.Kinds.Users.Rotations;
 using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Tests.Support.Workers;
+using GitOpsKafka.Tests.Unit.Core.Planning;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 using static GitOpsKafka.Tests.Unit.Worker.Users.Rotations.RotationFixture;
 
@@ -100,6 +101,71 @@ public sealed class EarlierValueTests
 
             Assert.Equal(login, await _fixture.ReadLoginAsync());
             Assert.Equal("first Skipped, second Succeeded", await DescribeRecordsAsync());
+        });
+
+    [Fact]
+    public void New_user_that_comes_with_a_value_keeps_its_own_name()
+    {
+        var user = World.User(
+            """
+            "authentication":{"type":"mtls"},
+            "acls":[{"resource":{"type":"topic","name":"orders"},"operations":["Write"]}]
+            """,
+            """{"gitopskafka.io/rotate": "first"}"""
+        );
+        _fixture.Run(user, async () =>
+        {
+            Assert.Equal("checkout", (await _fixture.ReadLoginAsync()).Name);
+            Assert.Equal("first Skipped", await DescribeRecordsAsync());
+        });
+    }
+
+    [Theory]
+    [InlineData(false, "reported")]
+    [InlineData(true, "reported")]
+    [InlineData(false, "repaired")]
+    [InlineData(false, "interrupted")]
+    public void Rotation_revokes_the_certificate_of_a_deleted_Secret(bool wasRotated, string stage) =>
+        _fixture.Run(User(Mtls, gracePeriod: null), async () =>
+        {
+            if (wasRotated)
+                await _fixture.RotateAsync("first");
+            var leaked = await _fixture.ReadLoginAsync();
+            await _fixture.Users.DeleteAsync(UserFixture.Secret);
+            await _fixture.RunLoopsAsync(seconds: 5);
+            Assert.Null((await _fixture.StatusAsync()).CertificateExpiry);
+            if (stage == "repaired")
+                await _fixture.ApplyAsync();
+            if (stage == "interrupted")
+                await CrashRotationAsync("leak", before: "apply Secret/");
+
+            await _fixture.RotateAsync("leak");
+
+            await AssertRevokedAsync(leaked, "leak");
+        });
+
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData(null, true)]
+    [InlineData("5m", false)]
+    [InlineData("5m", true)]
+    public void Rotation_revokes_a_certificate_that_only_Kafka_shows(string? gracePeriod, bool wasRotated) =>
+        _fixture.Run(User(Mtls, gracePeriod), async () =>
+        {
+            if (wasRotated)
+            {
+                // The name that replaces a lost certificate is also the first candidate of the next such rotation.
+                await _fixture.Users.DeleteAsync(UserFixture.Secret);
+                await RotateAsync("first");
+            }
+
+            var leaked = await _fixture.ReadLoginAsync();
+            await _fixture.Users.DeleteAsync(UserFixture.Secret);
+            await RemoveStatusAsync();
+
+            await _fixture.RotateAsync("leak");
+
+            await AssertRevokedAsync(leaked, "leak");
         });
 
     [Fact]
@@ -236,6 +302,16 @@ public sealed class EarlierValueTests
             Assert.False(await _fixture.WorksAsync(replaced));
             Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
         });
+
+    private async Task AssertRevokedAsync(Login leaked, string value)
+    {
+        var current = await _fixture.ReadLoginAsync();
+        Assert.False(await _fixture.WorksAsync(leaked));
+        Assert.True(await _fixture.WorksAsync(current));
+        Assert.Equal([current.Name], await _fixture.NamesInKafkaAsync());
+        Assert.Equal(value, (await _fixture.StatusAsync()).Rotation);
+        Assert.Contains($"{value} Succeeded", await DescribeRecordsAsync(), StringComparison.Ordinal);
+    }
 
     /// <param name="before">The start of the description of the write that the worker does not reach.</param>
     private async Task CrashRotationAsync(string value, string before)
