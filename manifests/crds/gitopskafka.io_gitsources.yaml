@@ -547,6 +547,10 @@ spec:
                     - Canceled
                     - RecordInvalid
                     - Unrecorded
+                  notBefore:
+                    description: The end of the deletion delay. An earlier time in gitopskafka.io/delete-at is invalid.
+                    type: string
+                    format: date-time
                   objectId:
                     description: For a topic, its ID at the start of the delay, or none. A topic with another ID is not deleted.
                     type: string

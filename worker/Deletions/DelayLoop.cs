@@ -31,13 +31,15 @@ internal sealed class DelayLoop(DelayReporter delays, DelayRecorder records, Sta
     {
         var (live, hold) = await records.UpdateAsync(item.Live, blocked: null, cancellationToken);
         var isOnlyDelayed = DeletionDelays.IsReported(live);
-        if (!isOnlyDelayed && hold == Removals.Of(live)?.Hold)
+        var notBefore = Removals.Of(live)?.NotBefore ?? DeletionDelays.DeadlineOf(live);
+        if (!isOnlyDelayed && hold == Removals.Of(live)?.Hold && notBefore == Removals.Of(live)?.NotBefore)
             return LoopResult.After(RefreshInterval);
 
         var reported = Removals.BlockOf(live)!;
-        var block = isOnlyDelayed ? await delays.DescribeAsync(live, hold, cancellationToken) : reported.Reason;
+        var current = new RemovalStatus { Hold = hold, NotBefore = notBefore };
+        var block = isOnlyDelayed ? await delays.DescribeAsync(live, current, cancellationToken) : reported.Reason;
         var condition = Conditions.Blocked(reported, block, live.Generation, status.Now);
-        var removal = await delays.RecordOfAsync(live, condition, isDelayed: true, hold, cancellationToken);
+        var removal = await delays.RecordOfAsync(live, condition, current, cancellationToken);
         if (block != ReportedBlock.Of(live)?.Reason || removal != Removals.Of(live))
         {
             // A revert or a postponement at the same time causes a conflict.

@@ -50,36 +50,37 @@ internal sealed class DelayReporter(
             blocked.DelaySeconds == 0
                 ? !isCanceled && !(DeletionDelays.DeadlineOf(live) <= time.GetUtcNow())
                 : isReplaced && !DeletionDelays.HasNoEnd(live);
+        // The start identifies the request, and a cancellation is final for it.
+        var delay = removal is { Delayed: true } && !isResumed ? removal : new RemovalStatus();
         if (blocked.DelaySeconds is { } seconds && (!hasStarted || isResumed || isMoved))
         {
             var deadline = DeletionDelays.Format(NextDeadline(live, seconds));
             live = await SetDeadlineAsync(live, deadline, cancellationToken);
+            delay = delay with { NotBefore = DeletionDelays.ParseDeadline(deadline) };
         }
         else if (!hasStarted)
         {
             return (live, null, null);
         }
 
-        // The start identifies the request, and a cancellation is final for it.
-        var delay = removal is { Delayed: true } && !isResumed ? removal : new RemovalStatus();
-        return (live, await DescribeAsync(live, delay.Hold, cancellationToken), delay);
+        return (live, await DescribeAsync(live, delay, cancellationToken), delay);
     }
 
     /// <summary>Returns the state that is written with the condition of a blocked deletion.</summary>
     public async Task<RemovalStatus> RecordOfAsync(
         KubeObject live,
         Condition block,
-        bool isDelayed,
-        DelayHold? hold,
+        RemovalStatus? delay,
         CancellationToken cancellationToken
     ) =>
         new()
         {
             Reason = block.Reason,
             Since = block.LastTransitionTime,
-            Delayed = isDelayed ? true : null,
-            Hold = hold,
-            ObjectId = isDelayed ? await FindObjectIdAsync(live, cancellationToken) : null,
+            Delayed = delay is null ? null : true,
+            NotBefore = delay?.NotBefore,
+            Hold = delay?.Hold,
+            ObjectId = delay is null ? null : await FindObjectIdAsync(live, cancellationToken),
         };
 
     /// <summary>Ends the delay, if the resource has one.</summary>
@@ -92,14 +93,18 @@ internal sealed class DelayReporter(
     }
 
     /// <summary>Returns the block that the status of a resource with a deadline must report now.</summary>
-    public async Task<BlockReason> DescribeAsync(KubeObject live, DelayHold? hold, CancellationToken cancellationToken)
+    public async Task<BlockReason> DescribeAsync(
+        KubeObject live,
+        RemovalStatus delay,
+        CancellationToken cancellationToken
+    )
     {
         var kind = ResourceKinds.Get(live.Key.Type.Kind);
         var noun = kind.Deletion.Destroys!.Noun;
         var command = $"{NeededApproval.CommandFor(ResourceKinds.ResourceOf(live.Key))} --now";
-        if (hold == DelayHold.Canceled)
+        if (delay.Hold == DelayHold.Canceled)
             return Keep($"its deletion was canceled; restore its manifest; to delete it now, run: {command}");
-        if (hold == DelayHold.RecordInvalid)
+        if (delay.Hold == DelayHold.RecordInvalid)
         {
             var record = DelayedDeletionOperation.Instance.FindInvalidRecord(live, records.Cached)?.ToString();
             return Keep(
@@ -108,13 +113,13 @@ internal sealed class DelayReporter(
             );
         }
 
-        if (hold == DelayHold.Unrecorded)
+        if (delay.Hold == DelayHold.Unrecorded)
             return Keep("the worker cannot store its KafkaOperation; check the roles and the quota for that kind");
-        if (DeletionDelays.DeadlineOf(live) is not { } deadline)
+        if (DeletionDelays.DeadlineOf(live, delay.NotBefore) is not { } deadline)
         {
             return Keep(
-                $"the annotation {MetadataKeys.DeleteAt} is not a time between its removal and the year 9999, "
-                    + $"in the format 2027-01-31T09:30:00Z; to delete it now, run: {command}"
+                $"the annotation {MetadataKeys.DeleteAt} is not a time between status.removal.notBefore and the year "
+                    + $"9999, in the format 2027-01-31T09:30:00Z; to delete it now, run: {command}"
             );
         }
 

@@ -26,8 +26,6 @@ internal sealed class DeletionSteps(DeletionCheck check, DependentRemovals depen
             await controller.ReportAsync(run, health, cancellationToken);
         }
 
-        if (result is null && DeletionDelays.DescribeOverride(run.Live) is { } request)
-            run.RecordOnce(request);
         return result
             ?? await dependents.CheckAsync(run, cancellationToken)
             ?? await marker.MarkAsync(run, cancellationToken)

@@ -22,11 +22,6 @@ public static class DeletionDelays
     /// <summary>The value of the field in the manifests that GitOpsKafka writes for users.</summary>
     public const string Recommended = "24h";
 
-    /// <summary>
-    /// A worker reports the block after it has recorded the deadline, which may be only seconds away.
-    /// </summary>
-    private static readonly TimeSpan ReportingTime = TimeSpan.FromMinutes(5);
-
     /// <summary>Returns whether a block with this reason belongs to a delay, and is therefore no failure.</summary>
     public static bool IsCauseOf(string? reason) => reason is Reason or Due or Pending;
 
@@ -65,15 +60,17 @@ public static class DeletionDelays
             deletion.Blocked is not null && !Handovers.IsHandover(deletion) && HasStarted(observed.Find(deletion.Key)!)
         );
 
-    /// <returns>The deadline; null unless the annotation is an RFC 3339 time between the removal and the year 9999.</returns>
-    public static DateTimeOffset? DeadlineOf(KubeObject live)
+    /// <param name="notBefore">The end of a delay that the status does not have yet.</param>
+    /// <returns>Null unless the annotation is an RFC 3339 time between the end of the delay and the year 9999.</returns>
+    public static DateTimeOffset? DeadlineOf(KubeObject live, DateTimeOffset? notBefore = null)
     {
         var deadline = ParseDeadline(live.Annotation(MetadataKeys.DeleteAt));
         // A delay that starts again needs a later time, which may not exist.
         if (deadline?.UtcDateTime.Year == DateTime.MaxValue.Year)
             return null;
-        // An earlier time is probably a postponement with a wrong year or month.
-        return Removals.BlockOf(live)?.Since - deadline > ReportingTime ? null : deadline;
+        // Only an approval shortens a delay. An earlier time may be a postponement with a wrong year or month.
+        var removal = Removals.Of(live);
+        return deadline < (notBefore ?? removal?.NotBefore ?? removal?.Since) ? null : deadline;
     }
 
     /// <returns>Null unless the text is an RFC 3339 time.</returns>
@@ -89,21 +86,6 @@ public static class DeletionDelays
     /// </summary>
     public static string Format(DateTimeOffset deadline) =>
         deadline.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
-
-    /// <summary>Returns the audit log's line for a deadline that a user has changed, or null if none has.</summary>
-    public static string? DescribeOverride(KubeObject live)
-    {
-        if (!HasStarted(live))
-            return null;
-        var managers = string.Join(
-            ", ",
-            FieldOwners.ManagersOf(live, $"metadata.annotations[{MetadataKeys.DeleteAt}]")
-        );
-        return managers.Length == 0
-            ? null
-            : $"end the deletion delay, because {managers} set {MetadataKeys.DeleteAt} to "
-                + live.Annotation(MetadataKeys.DeleteAt);
-    }
 
     /// <summary>Adds the deadline to another block of a delayed deletion, because the delay keeps running.</summary>
     internal static Change MentionDeadline(Change change, ObservedState observed)

@@ -20,6 +20,9 @@ public sealed record RemovalStatus
     [Description("True if the deletion delay has started. Only then does gitopskafka.io/delete-at count.")]
     public bool? Delayed { get; init; }
 
+    [Description("The end of the deletion delay. An earlier time in gitopskafka.io/delete-at is invalid.")]
+    public DateTimeOffset? NotBefore { get; init; }
+
     [Description("Why the record of the delayed deletion keeps the object, whatever the deadline is.")]
     public DelayHold? Hold { get; init; }
 

@@ -104,6 +104,33 @@ public sealed class DelayedDeletionRecordTests
             await platform.ExpectAsync("Withdrawn", "Succeeded");
         });
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Time_before_the_end_of_the_delay_keeps_the_topic_until_it_is_corrected(bool isPostponed) =>
+        RunAfterRemoval(async platform =>
+        {
+            var deadline = DeadlineOf(platform.Records[0]);
+            platform.Platform.Environment.Kubernetes.UseAdmission(null);
+            string[] withdrawn = isPostponed ? ["Withdrawn", "Withdrawn"] : ["Withdrawn"];
+            if (isPostponed)
+            {
+                await SetDeadlineAsync(platform, DeletionDelays.Format(deadline.AddMinutes(3)));
+                await platform.ExpectAsync("Withdrawn", "Waiting");
+            }
+
+            await SetDeadlineAsync(platform, DeletionDelays.Format(deadline.AddSeconds(-1)));
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
+
+            Assert.True(HasTopic(platform));
+            Assert.Equal(withdrawn, platform.Phases);
+            Assert.Equal(deadline, Removals.Of(LiveOf(platform))!.NotBefore);
+            Assert.Contains("is not a time", LiveOf(platform).FindTrueCondition("Blocked")?.Message);
+
+            await SetDeadlineAsync(platform, DeletionDelays.Format(NowOf(platform).AddMinutes(2)));
+            await platform.ExpectAsync([.. withdrawn, "Succeeded"]);
+        });
+
     [Fact]
     public void Only_a_second_removal_starts_a_canceled_delay_again() =>
         RunAfterRemoval(async platform =>

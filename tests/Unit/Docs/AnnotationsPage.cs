@@ -41,7 +41,8 @@ internal static class AnnotationsPage
             "KafkaTopic, Schema, KafkaConnector, KafkaMirror",
             "The end of a [deletion delay](../guides/deletion.md#deletion-delay), which the worker sets. To "
                 + "postpone it, set a later RFC 3339 time. It has no effect outside a delay, or in a manifest "
-                + "in Git. An invalid time, or one before the removal, keeps the object until you correct it.",
+                + "in Git. An invalid time, or one before `status.removal.notBefore`, keeps the object until you "
+                + "correct it.",
         ],
         [
             "gitopskafka.io/hold",

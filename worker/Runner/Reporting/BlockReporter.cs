@@ -101,7 +101,7 @@ internal sealed class BlockReporter(
         var condition = Conditions.Blocked(continued, block, live.Generation, status.Now);
         var removal =
             blocked.Operation == ChangeOperation.Delete
-                ? await delays.RecordOfAsync(live, condition, delay is not null, delay?.Hold, stoppingToken)
+                ? await delays.RecordOfAsync(live, condition, delay, stoppingToken)
                 : null;
         var isReported =
             Conditions.Of(live).Contains(condition) && removal == Removals.Of(live) && needed == wasWaiting;
