@@ -104,6 +104,27 @@ public sealed class DelayedDeletionRecordTests
             await platform.ExpectAsync("Withdrawn", "Succeeded");
         });
 
+    [Fact]
+    public void Message_of_a_record_names_only_its_own_deadline() =>
+        RunAfterRemoval(async platform =>
+        {
+            var first = DeletionDelays.Format(DeadlineOf(platform.Records[0]));
+            var second = DeletionDelays.Format(DeadlineOf(platform.Records[0]).AddMinutes(10));
+
+            await SetDeadlineAsync(platform, second);
+            for (var seconds = 0; seconds < 90; seconds++)
+            {
+                await platform.Platform.WaitAsync(TimeSpan.FromSeconds(1));
+                foreach (var record in platform.Records)
+                {
+                    var other = DeletionDelays.Format(DeadlineOf(record)) == first ? second : first;
+                    Assert.DoesNotContain(other, record.Text("status", "message") ?? "", StringComparison.Ordinal);
+                }
+            }
+
+            Assert.StartsWith($"the topic will be deleted at {second}", platform.Records[1].Text("status", "message"));
+        });
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
