@@ -21,6 +21,8 @@ internal sealed class ResourceApprover(CliServices services, IKubernetesApi api,
     {
         if (await api.GetAsync(ResourceKinds.ObjectOf(key), cancellationToken) is not { } live)
             return services.Console.Fail(ResourceArguments.NotFound(key));
+        if (FindObstacle(live) is { } obstacle)
+            return services.Console.Fail(obstacle);
         if (FindResult(live) is not { } result)
         {
             var isDelayed = DeletionDelays.HasStarted(live);
@@ -45,7 +47,11 @@ internal sealed class ResourceApprover(CliServices services, IKubernetesApi api,
         {
             foreach (var live in await ListAsync(kind.Type, @namespace, cancellationToken))
             {
-                if (NeededApproval.Of(live)?.Commit?.StartsWith(sha, StringComparison.OrdinalIgnoreCase) == true)
+                if (NeededApproval.Of(live)?.Commit?.StartsWith(sha, StringComparison.OrdinalIgnoreCase) != true)
+                    continue;
+                if (FindObstacle(live) is { } obstacle)
+                    services.Console.Warn(obstacle);
+                else
                     approved.Add(await AnnotateAsync(live, FindResult(live)!, cancellationToken));
             }
         }
@@ -57,6 +63,11 @@ internal sealed class ResourceApprover(CliServices services, IKubernetesApi api,
         Print(approved);
         return ExitCode.Success;
     }
+
+    private string? FindObstacle(KubeObject live) =>
+        DeletionDelays.IsCanceled(live) && !skipsDelay
+            ? $"the deletion of {ResourceKinds.ResourceOf(live.Key)} was canceled; to resume it, add --now"
+            : null;
 
     private string? FindResult(KubeObject live)
     {

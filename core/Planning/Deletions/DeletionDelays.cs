@@ -109,9 +109,11 @@ public static class DeletionDelays
             null when DeadlineOf(live) is { } deadline => $"the deletion delay still ends at {Format(deadline)}",
             _ => "the deletion delay still has no valid end",
         };
+        var command = NeededApproval.CommandFor(ResourceKinds.ResourceOf(live.Key));
+        var remedy = IsCanceled(live) ? $"{command} --now" : command;
         return block with
         {
-            Explanation = $"{state}; {block.Explanation}",
+            Explanation = $"{state}; {block.Explanation.Replace(command, remedy, StringComparison.Ordinal)}",
             Details = (block.Details ?? new BlockDetails()) with { NamesDeadline = true },
         };
     }

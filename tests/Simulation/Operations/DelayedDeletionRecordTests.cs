@@ -1,4 +1,5 @@
 using GitOpsKafka.Cli.Simulation.Kubernetes;
+using GitOpsKafka.Core.Approvals;
 using GitOpsKafka.Core.Operations;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
@@ -84,6 +85,22 @@ public sealed class DelayedDeletionRecordTests
             );
             await platform.ExpectAsync("Canceled", "Succeeded");
             Assert.False(HasTopic(platform));
+        });
+
+    [Fact]
+    public void Canceled_deletion_that_needs_an_approval_names_the_command_that_resumes_it() =>
+        RunAfterRemoval(async platform =>
+        {
+            await CancelAsync(platform);
+            var needed = new NeededApproval { Result = Approval.Deletion, Reason = "the deletion loses data" };
+
+            var block = DeletionDelays.WithDeadline(
+                needed.ToBlock(Topic, NowOf(platform), current: null),
+                LiveOf(platform)
+            );
+
+            Assert.EndsWith("operations approve kafkatopic/orders.v1 -n streaming --now", block.Explanation);
+            Assert.Equal(block, DeletionDelays.WithDeadline(block, LiveOf(platform)));
         });
 
     [Fact]

@@ -63,7 +63,23 @@ public sealed class ApproveCommandTests : IDisposable
         Assert.Null(await FindApprovalAsync("carts"));
     }
 
-    private async Task AddAsync(string name, string? waiting, string? commit)
+    [Theory]
+    [InlineData("kafkatopic/carts")]
+    [InlineData("--commit 3c955758")]
+    public async Task Canceled_deletion_is_approved_only_with_now(string line)
+    {
+        await AddAsync("carts", "delete", "3c955758aa", isCanceled: true);
+
+        var result = await RunAsync(line);
+
+        Assert.Equal(1, result.Code);
+        Assert.Contains("was canceled; to resume it, add --now", result.Error, StringComparison.Ordinal);
+        Assert.Null(await FindApprovalAsync("carts"));
+        Assert.Equal(0, (await RunAsync($"{line} --now")).Code);
+        Assert.Equal("delete now", (await FindApprovalAsync("carts"))?.Result);
+    }
+
+    private async Task AddAsync(string name, string? waiting, string? commit, bool isCanceled = false)
     {
         var manifest = JsonNode.Parse(
             $$"""
@@ -78,6 +94,8 @@ public sealed class ApproveCommandTests : IDisposable
         {
             ["approval"] = new JsonObject { ["result"] = waiting, ["commit"] = commit },
         };
+        if (isCanceled)
+            status["removal"] = new JsonObject { ["delayed"] = true, ["hold"] = "Canceled" };
         await _api.ApplyStatusAsync(live.ToApplyPatch("status", status), new(MetadataKeys.BlockManager), default);
     }
 

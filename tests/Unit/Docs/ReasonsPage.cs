@@ -335,7 +335,7 @@ internal static class ReasonsPage
         [
             "DeletionDelayed",
             "Git lacks the resource, and its [deletion delay](../guides/deletion.md#deletion-delay) is running.",
-            "To keep the data, restore the manifest before the time in the message.",
+            "To keep the data, restore the manifest. The message has the deadline, or the reason why the object is kept.",
         ],
         [
             "DeletionDue",
