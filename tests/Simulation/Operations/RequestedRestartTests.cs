@@ -51,7 +51,9 @@ public sealed class RequestedRestartTests
             );
             await cluster.AssertConvergesAsync();
 
-            Assert.Single(cluster.Platform.Events.OfType<PlatformEvent.ChangeRequested>().Skip(earlier));
+            var request = Assert.Single(cluster.Platform.Events.OfType<PlatformEvent.ChangeRequested>().Skip(earlier));
+            Assert.Equal(("kubectl", false), (request.Cause.Kind, request.Cause.IsHandApplied));
+            Assert.Equal("kubectl-annotate", Assert.Single(request.Cause.Managers));
             var restarts = cluster.Steps.Where(step => step.Contains("because of fix", StringComparison.Ordinal));
             Assert.StartsWith("restart orders-controllers-0 ", restarts.First(), StringComparison.Ordinal);
             Assert.All(RecordsOf(cluster), record => Assert.Equal("kubectl-annotate", record.Spec.RequestedBy));
@@ -91,6 +93,10 @@ public sealed class RequestedRestartTests
             await cluster.WaitUntilAsync(() => cluster.Pod("brokers-0")?.Uid != pod.Uid);
 
             Assert.Empty(RecordsOf(cluster));
+            Assert.NotEqual(
+                "kubectl",
+                cluster.Platform.Events.OfType<PlatformEvent.ChangeRequested>().Last().Cause.Kind
+            );
         });
 
     private static IEnumerable<KafkaOperation> RecordsOf(OperatedCluster cluster) =>

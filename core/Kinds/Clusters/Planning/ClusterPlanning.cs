@@ -106,6 +106,7 @@ internal static class ClusterPlanning
                 ?? scale.Blocked
                 ?? VolumeRetirement.CheckFit(volumes)
         );
+        change = NodeRestarts.AttributeToRequests(change, cluster, observed);
         return change.Blocked is null ? change : PlanUrgentWork(difference, repairs, observed) ?? change;
     }
 

@@ -96,15 +96,25 @@ internal static class NodeRestarts
     /// </summary>
     public static IEnumerable<string> IdentifyRequest(KafkaCluster cluster, ObservedState observed)
     {
-        var pods = new ClusterIdentity(cluster, "")
-            .Roles.Select(role => observed.Find(role.StatefulSetKey))
-            .OfType<KubeObject>()
-            .SelectMany(statefulSet => PodView.Of(statefulSet, observed))
-            .ToList();
+        var pods = ClusterNodes.Of(cluster, observed).Nodes.Select(node => node.Pod).ToList();
         var reasons = pods.Select(pod => pod.RestartFor).OfType<string>().ToList();
         return reasons.Count == 0
             ? []
             : reasons.Union(pods.Select(pod => pod.Uid), StringComparer.Ordinal).Order(StringComparer.Ordinal);
+    }
+
+    /// <summary>Names kubectl as the cause of a change that only performs the restarts that users requested.</summary>
+    public static Change AttributeToRequests(Change change, KafkaCluster cluster, ObservedState observed)
+    {
+        if (change is not { Operation: ChangeOperation.Update, Effects: [ClusterEffect.RestartNodes restarts] })
+            return change;
+        var pods = ClusterNodes.Of(cluster, observed).Nodes.Select(node => node.Pod);
+        var records = pods.Where(pod => restarts.Pods.Contains(pod.Name)).Select(pod => pod.RestartRecord).ToList();
+        if (records.Exists(record => record is null))
+            return change;
+        var managers = records.SelectMany(record => (record!.Spec.RequestedBy ?? "").Split(", "));
+        var sorted = managers.Except([""], StringComparer.Ordinal).Order(StringComparer.Ordinal);
+        return change with { Cause = new Cause.FromKubectl(change.Cause.Commit, [.. sorted]) };
     }
 
     private static IEnumerable<string> FindTopologyReasons(PodView pod, NodeRoleView role, ObservedState observed)
