@@ -11,7 +11,8 @@ namespace GitOpsKafka.Core.Kinds.Clusters.Planning;
 internal static class RebalancePlanning
 {
     /// <summary>
-    /// The length of each half of a change id. The first half identifies the moves, and the second half their record.
+    /// The length of each half of a change id. The second half identifies the moves. The first half identifies their
+    /// record, because users refer to a change by a prefix of its id.
     /// </summary>
     private const int IdPartLength = 20;
 
@@ -33,9 +34,9 @@ internal static class RebalancePlanning
         var nodes = ClusterNodes.Of(cluster, observed);
         var isRepair =
             !moves.CannotDrain && (nodes.AwaitsOnlyLostMachines || (!moves.Request.Drain.IsEmpty && !nodes.IsSettled));
-        if (difference.ChangeId?.StartsWith(requestHash, StringComparison.Ordinal) == false && !isRepair)
+        if (difference.ChangeId?.Contains(requestHash, StringComparison.Ordinal) == false && !isRepair)
             return null;
-        var id = difference.ChangeId ?? requestHash + Planner.Hash([record.Occurrence])[..IdPartLength];
+        var id = difference.ChangeId ?? Planner.Hash([requestHash, record.Occurrence])[..IdPartLength] + requestHash;
         var change = FixedChanges.ForRequest(difference, id, record, [moves]);
         return change with { Blocked = PartitionMovePlanning.CheckDrainable(moves) };
     }

@@ -82,13 +82,13 @@ public sealed class RebalancePlanningTests
     }
 
     [Fact]
-    public void Same_moves_with_another_suffix_get_a_new_change_id()
+    public void Same_moves_with_another_suffix_get_a_new_short_change_id()
     {
         var change = WithRequest("all").PlanOf(World.Cluster());
         var later = WithRequest("all:again");
 
         Assert.Equal(change.Id, WithRequest("all").PlanOf(World.Cluster()).Id);
-        Assert.NotEqual(change.Id, later.PlanOf(World.Cluster()).Id);
+        Assert.NotEqual(change.Id[..8], later.PlanOf(World.Cluster()).Id[..8]);
     }
 
     [Fact]
