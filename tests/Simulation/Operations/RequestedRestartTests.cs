@@ -83,6 +83,25 @@ public sealed class RequestedRestartTests
             Assert.Equal(pod.Uid, cluster.Pod("brokers-0")!.Uid);
         });
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Waiting_record_names_the_suspension(bool isSource) => OperatedCluster.Run(Spec, async cluster =>
+        {
+            var pod = cluster.Pod("brokers-0")!;
+            await cluster.SuspendAsync(isSource, isSuspended: true);
+            await cluster.WaitAsync(minutes: 1);
+            await AnnotateAsync(cluster, pod, NodeAnnotations.RestartReason, "fix");
+            await cluster.WaitAsync(minutes: 2);
+
+            var status = Assert.Single(RecordsOf(cluster)).Status;
+            Assert.Equal("Paused", status.Reason);
+            Assert.Contains("is suspended", status.Message, StringComparison.Ordinal);
+
+            await cluster.SuspendAsync(isSource, isSuspended: false);
+            await cluster.WaitUntilAsync(() => cluster.Pod("brokers-0")?.Uid != pod.Uid);
+        });
+
     [Fact]
     public void Mark_of_the_worker_restarts_a_pod_without_a_record() => OperatedCluster.Run(Spec, async cluster =>
         {

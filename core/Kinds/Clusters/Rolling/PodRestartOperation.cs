@@ -73,11 +73,17 @@ public sealed class PodRestartOperation : OperationType<PodRestartParameters>
         return isPending ? null : OperationResult.Withdrawn("the annotation of the pod was removed or edited");
     }
 
-    /// <summary>The message is constant, so that each step of a rolling restart does not write the records of all pods.</summary>
-    public override (string Reason, string Message)? ProgressOf(KafkaOperation record, KubeObject live) =>
-        record.IsWaiting
-            ? ("Progressing", $"waiting for its turn; the status of {record.Resource} reports the rolling restart")
-            : null;
+    /// <summary>The message omits the step, so that each step of a rolling restart does not write the records of all pods.</summary>
+    public override (string Reason, string Message)? ProgressOf(KafkaOperation record, KubeObject live)
+    {
+        if (!record.IsWaiting)
+            return null;
+        if (Suspension.FindOwn(live) is { } suspension)
+            return (Suspension.BlockCode, $"waiting for {suspension.WaitingFor}; {suspension.Message}");
+        if (ReportedBlock.Of(live)?.Reason is { Code: Suspension.BlockCode } block)
+            return (block.Code, block.Explanation);
+        return ("Progressing", $"waiting for its turn; the status of {record.Resource} reports the rolling restart");
+    }
 
     /// <summary>Returns the observed record for which a pod must restart, or null.</summary>
     internal KafkaOperation? FindPending(string podUid, ObservedState observed) =>
