@@ -90,8 +90,8 @@ public sealed record GitSourceSpec
 
     [DefaultValue(10), Range(0, 100_000)]
     [Description(
-        "Maximum number of resources that one commit can delete. "
-            + "If a commit exceeds the limit, no resources are deleted."
+        "Maximum number of resources that one commit can delete. KafkaUsers do not count, and the limit does not "
+            + "block their deletion. If a commit exceeds the limit, its other deletions are blocked until you approve them."
     )]
     public int MaximumDeletes { get; init; } = 10;
 
