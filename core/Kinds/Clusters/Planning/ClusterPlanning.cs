@@ -145,10 +145,10 @@ internal static class ClusterPlanning
         ObservedState observed
     )
     {
-        if (RepairPlanning.ToChange(difference, repairs, observed) is { } repair)
+        if (!repairs.IsEmpty)
         {
             var moves = RebalancePlanning.ConcurrentEffects(difference.Live, cluster, observed);
-            return runtime.AddTo(repair with { Effects = [.. repairs, .. moves] }, difference);
+            return runtime.AddTo(RepairPlanning.ToChange(difference, repairs, moves, observed), difference);
         }
 
         // Only a worker can confirm the configuration and remove the record.
@@ -171,12 +171,7 @@ internal static class ClusterPlanning
     )
     {
         var drain = RebalancePlanning.PlanUrgentDrain(difference, observed);
-        return RepairPlanning.ToChange(difference, repairs, observed) is { } repair
-            ? repair with
-            {
-                Effects = [.. repairs, .. drain?.Effects ?? []],
-            }
-            : drain;
+        return repairs.IsEmpty ? drain : RepairPlanning.ToChange(difference, repairs, drain?.Effects ?? [], observed);
     }
 
     /// <summary>

@@ -22,17 +22,16 @@ internal static class RepairPlanning
                 .. ClusterRequest.Remount.PendingIn(live, observed).Take(1).Select(RemountRequest.EffectOf),
             ];
 
-    /// <summary>Returns a change that consists only of the repairs, or null if there are none.</summary>
-    public static Change? ToChange(
+    /// <summary>Returns the change that performs at least one repair, and the moves that cannot wait for it.</summary>
+    public static Change ToChange(
         ResourceDifference difference,
         ImmutableArray<ClusterEffect.Repair> repairs,
+        IEnumerable<Effect> moves,
         ObservedState observed
     )
     {
-        if (repairs.IsEmpty)
-            return null;
         var record = repairs[0].Request.PendingIn(difference.Live, observed)[0];
         var id = difference.ChangeId ?? Planner.Hash([record.Spec.Type, difference.Live!.Uid, record.Occurrence]);
-        return FixedChanges.ForRequest(difference, id, record, [.. repairs]);
+        return FixedChanges.ForRequest(difference, id, record, [.. repairs, .. moves]);
     }
 }
