@@ -44,14 +44,7 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
         if (difference.MustApply)
             return null;
 
-        var change = difference.ToChange(
-            [],
-            ExternalDifferences.None with
-            {
-                Versions = [granted.Value],
-            },
-            blocked: null
-        );
+        var change = difference.ToChange([], ExternalDifferences.None.WithVersions([granted.Value]), blocked: null);
         return difference.AttributeToAnnotation(change, MetadataKeys.Approve);
     }
 

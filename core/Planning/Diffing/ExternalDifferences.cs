@@ -71,11 +71,11 @@ internal sealed record ExternalDifferences(
     }
 
     /// <summary>
-    /// Adds an effect to the versions, if there is one. This suits a difference that is not a field, such as the voters
+    /// Adds the effects that exist to the versions. This suits a difference that is not a field, such as the voters
     /// of a quorum, so that each such change is a separate occurrence.
     /// </summary>
-    public ExternalDifferences With(Effect? effect) =>
-        effect is null ? this : this with { Versions = Versions.Add(effect.Describe()) };
+    public ExternalDifferences With(params Effect?[] effects) =>
+        WithVersions(effects.OfType<Effect>().Select(effect => effect.Describe()));
 
     public ExternalDifferences WithVersions(IEnumerable<string> versions) =>
         this with

@@ -121,7 +121,7 @@ internal sealed record ResourceDifference(
     public Cause DesiredStateCause => Desired.IsUnmanaged ? KubectlCause("spec") : new Cause.FromCommit(Commit);
 
     /// <summary>Returns a cause that names the field managers that own the given field of the live resource.</summary>
-    public Cause KubectlCause(string path) => new Cause.FromKubectl(Commit, FieldOwners.ManagersOf(Live!, path));
+    private Cause.FromKubectl KubectlCause(string path) => new(Commit, FieldOwners.ManagersOf(Live!, path));
 
     public Change ToChange(IEnumerable<Effect> effects, ExternalDifferences external, BlockReason? blocked)
     {
@@ -148,11 +148,7 @@ internal sealed record ResourceDifference(
                 : IsNew ? ChangeOperation.Create
                 : ChangeOperation.Update,
             isDrift ? new Cause.FromDrift(Commit, managers)
-                : isScaled
-                    ? (Cause.FromKubectl)KubectlCause(Autoscaling.ReplicasPathOf(Desired.Value)) with
-                    {
-                        IsScaling = true,
-                    }
+                : isScaled ? KubectlCause(Autoscaling.ReplicasPathOf(Desired.Value)) with { IsScaling = true }
                 : DesiredStateCause,
             Desired,
             Desired.Manifest.Json,

@@ -89,13 +89,7 @@ internal static class ClusterPlanning
                         .With(runtime.Differences.Deltas)
                         .WithVersions(restarts is null ? [] : NodeRestarts.IdentifyRequest(cluster, observed))
                     : ExternalDifferences.None
-            )
-                .With(voters)
-                .With(split)
-                .With(replication)
-                .With(migration)
-                .With(security)
-                .With(repairs.FirstOrDefault()),
+            ).With(voters, split, replication, migration, security, repairs.FirstOrDefault()),
             ClusterGuards.Check(
                 cluster,
                 objects,
