@@ -14,7 +14,7 @@ public sealed class ReconcilerOptions
     public bool Prune { get; set; } = true;
 
     /// <summary>
-    /// The maximum number of deletions in one plan. If a plan has more, all its deletions are blocked.
+    /// The maximum number of deletions in one plan, without those of users. More deletions wait for an approval.
     /// </summary>
     /// <value>The default is 10; 0 to 10,000.</value>
     [Range(0, 10_000)]
