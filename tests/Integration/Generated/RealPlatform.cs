@@ -118,9 +118,9 @@ internal sealed class RealPlatform : IGeneratedPlatform, IAsyncDisposable
 
     public async Task CreateAsync(string prerequisites)
     {
-        var objects = RequiredServers.Parse(prerequisites).ToLookup(json => json.Text("kind") == "Namespace");
+        var objects = RequiredServers.Parse(prerequisites).ToLookup(json => json.TextAt("kind") == "Namespace");
         foreach (var @namespace in objects[true])
-            await _kubernetes.UseNamespaceAsync(@namespace.Text("metadata", "name")!);
+            await _kubernetes.UseNamespaceAsync(@namespace.TextAt("metadata", "name")!);
         await UseNamespacesAsync(objects[false]);
         if (objects[false].Any())
             await _kubernetes.ApplyAsync(string.Concat(objects[false].Select(json => $"---\n{json}\n")));
@@ -299,7 +299,7 @@ internal sealed class RealPlatform : IGeneratedPlatform, IAsyncDisposable
 
     private async Task UseNamespacesAsync(IEnumerable<JsonElement> objects)
     {
-        foreach (var name in objects.Select(json => json.Text("metadata", "namespace")).OfType<string>().Distinct())
+        foreach (var name in objects.Select(json => json.TextAt("metadata", "namespace")).OfType<string>().Distinct())
             await _kubernetes.UseNamespaceAsync(name);
     }
 }

@@ -49,12 +49,12 @@ internal sealed partial class RequiredServers
             var manifests = Parse(step.Files);
             foreach (var manifest in manifests)
                 required.Add(manifest);
-            var declared = manifests.Where(manifest => manifest.Text("kind") == "KafkaCluster").Select(KeyOf).ToList();
+            var declared = manifests.Where(manifest => manifest.TextAt("kind") == "KafkaCluster").Select(KeyOf).ToList();
             required.Require(!removed.Overlaps(declared), "a KafkaCluster is recreated");
             removed.UnionWith(required.Clusters.Keys.Except(declared));
             foreach (var incident in step.Incidents)
                 required.Add(incident);
-            var keys = manifests.Where(manifest => manifest.Text("kind") is not null).Select(KeyOf).ToList();
+            var keys = manifests.Where(manifest => manifest.TextAt("kind") is not null).Select(KeyOf).ToList();
             required.Require(
                 !required._suspended.Except(keys).Any(old => keys.Except(earlier).Any(key => key.Kind == old.Kind)),
                 "a suspended resource is renamed, and its successor is retried only after five minutes"
@@ -80,16 +80,16 @@ internal sealed partial class RequiredServers
     private void Add(JsonElement manifest)
     {
         var spec = manifest.Field("spec");
-        Require(spec.Text("deletionDelay") is null, "a deletion is delayed");
-        Require(spec.Text("monitoring", "canary", "enabled") != "true", "a canary runs");
-        switch (manifest.Text("kind"))
+        Require(spec.TextAt("deletionDelay") is null, "a deletion is delayed");
+        Require(spec.TextAt("monitoring", "canary", "enabled") != "true", "a canary runs");
+        switch (manifest.TextAt("kind"))
         {
             case "KafkaTopic" or "KafkaUser" or "Schema":
                 break;
             case "KafkaConnector":
-                Require(spec.Text("config", "file") is null or "/dev/null", "a connector uses a file");
+                Require(spec.TextAt("config", "file") is null or "/dev/null", "a connector uses a file");
                 Require(
-                    spec.Text("class")?.Contains("FileStream", StringComparison.Ordinal) == true,
+                    spec.TextAt("class")?.Contains("FileStream", StringComparison.Ordinal) == true,
                     "a connector may connect to other servers"
                 );
                 break;
@@ -117,8 +117,8 @@ internal sealed partial class RequiredServers
 
     private void AddCluster(ResourceKey key, JsonElement spec)
     {
-        var nodes = int.Parse(spec.Text("brokers", "replicas") ?? "3", CultureInfo.InvariantCulture);
-        var version = spec.Text("version") ?? "";
+        var nodes = int.Parse(spec.TextAt("brokers", "replicas") ?? "3", CultureInfo.InvariantCulture);
+        var version = spec.TextAt("version") ?? "";
         Clusters.TryAdd(key, (nodes, version));
         Require(nodes == Clusters[key].Nodes && nodes is > 0 and <= MaxNodes, "a KafkaCluster is large or is scaled");
         Require(TestDependencies.Current.KafkaVersionSkipReason(version) is null, "a Kafka version is not installed");
@@ -160,9 +160,9 @@ internal sealed partial class RequiredServers
 
     private static ResourceKey KeyOf(JsonElement manifest) =>
         ResourceKey.Of(
-            manifest.Text("kind")!,
-            manifest.Text("metadata", "namespace")!,
-            manifest.Text("metadata", "name")!
+            manifest.TextAt("kind")!,
+            manifest.TextAt("metadata", "namespace")!,
+            manifest.TextAt("metadata", "name")!
         );
 
     /// <summary>

@@ -190,7 +190,7 @@ public sealed class CombinedNodeTests
         Assert.True(await platform.SettleAsync(), "The platform did not come to rest.");
         var cluster = (await platform.SnapshotAsync()).Get(ObjectName.Of(Cluster));
         Assert.True(
-            cluster.Condition("Ready").Text("status") == "True" && !cluster.HasCondition("Blocked"),
+            cluster.Condition("Ready").TextAt("status") == "True" && !cluster.HasCondition("Blocked"),
             $"{cluster.Field("status", "conditions")}"
         );
     }

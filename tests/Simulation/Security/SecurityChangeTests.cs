@@ -341,7 +341,7 @@ public sealed class SecurityChangeTests
         static async Task<string> ReadJobAsync(SimulatedPlatform platform) =>
             (await platform.SnapshotAsync())
                 .Objects.Values.Single(live =>
-                    live.Text("kind") == "ConfigMap" && live.Text("metadata", "name")!.Contains("backup")
+                    live.TextAt("kind") == "ConfigMap" && live.TextAt("metadata", "name")!.Contains("backup")
                 )
                 .GetRawText();
     }
@@ -416,8 +416,8 @@ public sealed class SecurityChangeTests
     private static async Task<IEnumerable<string>> ListRecordsAsync(SimulatedPlatform platform) =>
         (await platform.SnapshotAsync())
             .Objects.Values.Where(live =>
-                live.Text("kind") == "KafkaOperation" && live.Text("spec", "resource") == $"{Cluster}"
+                live.TextAt("kind") == "KafkaOperation" && live.TextAt("spec", "resource") == $"{Cluster}"
             )
-            .Select(live => $"{live.Text("spec", "type")} {live.Text("status", "phase")}")
+            .Select(live => $"{live.TextAt("spec", "type")} {live.TextAt("status", "phase")}")
             .Order();
 }

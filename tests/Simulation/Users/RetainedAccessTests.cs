@@ -79,15 +79,15 @@ public sealed class RetainedAccessTests
         });
 
         Assert.Equal(returns, hasPassword);
-        var record = Assert.Single(after.Objects.Values, live => live.Text("spec", "type") == "user-removal");
-        Assert.Equal(phase, record.Text("status", "phase"));
+        var record = Assert.Single(after.Objects.Values, live => live.TextAt("spec", "type") == "user-removal");
+        Assert.Equal(phase, record.TextAt("status", "phase"));
         if (returns)
             return;
 
         // The record is Running before the removal, so that a cancellation cannot claim that nothing happened.
         var removal = writes.Last(write => write.Detail == "remove-password");
         Assert.Contains(writes.TakeWhile(write => write != removal), write =>
-            write.Target.EndsWith(record.Text("metadata", "name")!, StringComparison.Ordinal)
+            write.Target.EndsWith(record.TextAt("metadata", "name")!, StringComparison.Ordinal)
             && removal.Time - write.Time < TimeSpan.FromSeconds(1)
         );
     }

@@ -52,10 +52,10 @@ internal sealed record DesiredPlatform(WorkTree Tree)
 
     public bool HasDedicatedControllers => Spec.Field("controllers").Exists();
 
-    public string Version => Spec.Text("version")!;
+    public string Version => Spec.TextAt("version")!;
 
     /// <summary>Whether the upgrade needs an approval before its finalization, so that it can be reverted.</summary>
-    public bool IsFinalizationHeld => Spec.Text("upgrade", "finalize") == "Manual";
+    public bool IsFinalizationHeld => Spec.TextAt("upgrade", "finalize") == "Manual";
 
     /// <summary>The ID of the only volume of the brokers.</summary>
     public int BrokerVolume => (int)Spec.Items("brokers", "storage", "volumes")[0].Number("id")!.Value;
@@ -65,10 +65,10 @@ internal sealed record DesiredPlatform(WorkTree Tree)
     public long DynamicValue => Spec.Number("config", DynamicSetting)!.Value;
 
     /// <summary>The value of the cluster's rotation annotation, or null if no rotation was requested.</summary>
-    public string? CaRotation => Tree.Find(ClusterKey)!.Json.Text("metadata", "annotations", CaAnnotation);
+    public string? CaRotation => Tree.Find(ClusterKey)!.Json.TextAt("metadata", "annotations", CaAnnotation);
 
     /// <summary>The value of the user's rotation annotation, or null if no rotation was requested.</summary>
-    public string? PasswordRotation => Tree.Find(UserKey)!.Json.Text("metadata", "annotations", PasswordAnnotation);
+    public string? PasswordRotation => Tree.Find(UserKey)!.Json.TextAt("metadata", "annotations", PasswordAnnotation);
 
     public IReadOnlyDictionary<string, DesiredTopic> Topics =>
         Tree

@@ -70,8 +70,8 @@ internal sealed partial class ObservedPlatform(IGeneratedPlatform inner, IReadOn
             .. Facts.Of(writes.Skip(_observedWrites)),
             .. problems.Select(problem => $"problem {problem}"),
             .. from entry in snapshot.Objects
-            where entry.Value.Text("status", "commit") is not null
-            select $"status of {entry.Key} has {entry.Value.Text("status", "commit")}",
+            where entry.Value.TextAt("status", "commit") is not null
+            select $"status of {entry.Key} has {entry.Value.TextAt("status", "commit")}",
         ];
         var observation = new Observation(
             $"the rest after commit {_commits.Count}",
@@ -104,7 +104,7 @@ internal sealed partial class ObservedPlatform(IGeneratedPlatform inner, IReadOn
             // Kafka never compacts the active segment of a partition, and does not delete it because of its size. The
             // simulator assumes the worst case, in which all records are in older segments.
             var isCompacted =
-                json.Text("config", "cleanup.policy")?.Contains("compact", StringComparison.Ordinal) == true;
+                json.TextAt("config", "cleanup.policy")?.Contains("compact", StringComparison.Ordinal) == true;
             if (isCompacted || json.Number("config", "retention.bytes") > 0)
                 _cleanedTopics.Add(name);
             if (_cleanedTopics.Contains(name))

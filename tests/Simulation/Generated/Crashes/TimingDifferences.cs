@@ -23,7 +23,7 @@ internal static partial class TimingDifferences
             return string.CompareOrdinal(first, last) < 0;
 
         // While a machine is lost, a change alternates between waiting and having given up.
-        var ready = reference.Get(difference.Name).Condition("Ready").Text("message") ?? "";
+        var ready = reference.Get(difference.Name).Condition("Ready").TextAt("message") ?? "";
         if (ready.Contains("cause: machine", StringComparison.Ordinal) && ProgressCondition().IsMatch(difference.Path))
             return true;
 
@@ -52,11 +52,11 @@ internal static partial class TimingDifferences
             || (difference.Right is null && OperationResult().IsMatch(difference.Category))
         )
         && outcome.Snapshot.Get(difference.Name) is var record
-        && record.Text("status", "phase") == "Withdrawn"
-        && record.Text("spec", "commit")
+        && record.TextAt("status", "phase") == "Withdrawn"
+        && record.TextAt("spec", "commit")
             != outcome
-                .Snapshot.Get(ObjectName.Of(ResourceKey.Parse(record.Text("spec", "resource")!)))
-                .Text("metadata", "annotations", MetadataKeys.Commit);
+                .Snapshot.Get(ObjectName.Of(ResourceKey.Parse(record.TextAt("spec", "resource")!)))
+                .TextAt("metadata", "annotations", MetadataKeys.Commit);
 
     /// <summary>
     /// Returns whether an object shows that pods were detached. A revert does that while it removes a volume that they
@@ -69,7 +69,7 @@ internal static partial class TimingDifferences
                 && outcome
                     .Snapshot.Get(name)
                     .Items("metadata", "ownerReferences")
-                    .Exists(owner => owner.Text("kind") == "StatefulSet" && owner.Text("controller") == "true"),
+                    .Exists(owner => owner.TextAt("kind") == "StatefulSet" && owner.TextAt("controller") == "true"),
             "PodDisruptionBudget" => path.Length == 0,
             _ => false,
         }
@@ -112,7 +112,7 @@ internal static partial class TimingDifferences
             .Where(name => name.Sort == "topic")
             .Select(name => name.Name);
         var gaps = outcome.Snapshot.Get(difference.Name).Items("status", "gaps");
-        return gaps.Count > 0 && gaps.TrueForAll(gap => deletedTopics.Contains(gap.Text("topic")));
+        return gaps.Count > 0 && gaps.TrueForAll(gap => deletedTopics.Contains(gap.TextAt("topic")));
     }
 
     /// <summary>
@@ -128,7 +128,7 @@ internal static partial class TimingDifferences
         var line = $"{difference.Path.Replace("config.", "", StringComparison.Ordinal)}={value}";
         return outcome
             .Snapshot.Under("kubernetes/ConfigMap/")
-            .Any(map => map.Value.Text("data", "server.properties")?.Split('\n').Contains(line) == true);
+            .Any(map => map.Value.TextAt("data", "server.properties")?.Split('\n').Contains(line) == true);
     }
 
     /// <summary>
@@ -138,7 +138,7 @@ internal static partial class TimingDifferences
     public static bool IsRepeatedRevision(SnapshotDifference difference, PlatformSnapshot reference) =>
         PasswordRevision().IsMatch(difference.Path)
         && reference.Objects.Values.Any(live =>
-            live.Text("status", "credentials", "activeUserName") is not null
+            live.TextAt("status", "credentials", "activeUserName") is not null
             || live.Field("spec", "authentication", "password").Exists()
         )
         && int.TryParse(difference.Left, out var revision)
@@ -150,7 +150,7 @@ internal static partial class TimingDifferences
 
     /// <summary>A duplicate is denied once its cluster ID is known. Before that, it is created and blocked.</summary>
     public static bool IsDuplicate(string name, PlatformSnapshot reference) =>
-        reference.Get(name).Condition("Blocked").Text("reason") == "DeclaredTwice";
+        reference.Get(name).Condition("Blocked").TextAt("reason") == "DeclaredTwice";
 
     /// <summary>
     /// Returns whether a difference only records that a duplicate was denied instead of created. The source then reports

@@ -111,7 +111,7 @@ internal sealed class WorkloadSweep
         expectation = expectation.Or(ReferenceOf(reference with { HasStep = false }).Outcome);
 
         // A fault that postpones a delay lets the next commit arrive before its deadline.
-        return _step.Outcome.Snapshot.Objects.Values.Any(json => json.Text("spec", "type") == "delayed-deletion")
+        return _step.Outcome.Snapshot.Objects.Values.Any(json => json.TextAt("spec", "type") == "delayed-deletion")
             ? expectation.Or(ReferenceOf(reference with { IsOvertaken = true }).Outcome)
             : expectation;
     }

@@ -20,8 +20,8 @@ public sealed class LeftoverTests
 
         Assert.False(step.After.Get($"{Secrets}checkout").Exists());
         Assert.Equal(
-            step.Before.Get($"{Secrets}checkout").Text("data", "password"),
-            step.After.Get($"{Secrets}login").Text("data", "password")
+            step.Before.Get($"{Secrets}checkout").TextAt("data", "password"),
+            step.After.Get($"{Secrets}login").TextAt("data", "password")
         );
     }
 
@@ -32,7 +32,7 @@ public sealed class LeftoverTests
             var user = ResourceKey.Of("KafkaUser", "streaming", "checkout");
             var kubernetes = platform.Environment.Kubernetes;
             await CommitAsync(manifests);
-            var password = (await platform.SnapshotAsync()).Get($"{Secrets}checkout").Text("data", "password");
+            var password = (await platform.SnapshotAsync()).Get($"{Secrets}checkout").TextAt("data", "password");
             var patch = kubernetes
                 .Store.Find(ResourceKinds.ObjectOf(user))!
                 .Object.ToApplyPatch("spec", JsonNode.Parse("""{"secret": {"name": "login"}}""")!.AsObject());
@@ -43,7 +43,7 @@ public sealed class LeftoverTests
                 WrittenWorkloads.Patch(manifests, user, """{"spec": {"quotas": {"requestPercentage": 5}}}""")
             );
 
-            Assert.Equal(password, (await platform.SnapshotAsync()).Get($"{Secrets}login").Text("data", "password"));
+            Assert.Equal(password, (await platform.SnapshotAsync()).Get($"{Secrets}login").TextAt("data", "password"));
             return true;
 
             async Task CommitAsync(ManifestSet next)
@@ -88,7 +88,7 @@ public sealed class LeftoverTests
         Assert.Equal(["StatefulSet"], OwnersAfter(2));
 
         List<string?> OwnersAfter(int step) =>
-            steps[step].After.Get(pod).Items("metadata", "ownerReferences").ConvertAll(owner => owner.Text("kind"));
+            steps[step].After.Get(pod).Items("metadata", "ownerReferences").ConvertAll(owner => owner.TextAt("kind"));
     }
 
     [Theory]

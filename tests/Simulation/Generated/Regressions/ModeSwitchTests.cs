@@ -14,7 +14,7 @@ public sealed class ModeSwitchTests
             .Run();
 
         var subject = steps[3].After.Get("registry/registry.test/subject/legacy.orders-value");
-        Assert.Equal("BACKWARD_TRANSITIVE", subject.Text("compatibility"));
+        Assert.Equal("BACKWARD_TRANSITIVE", subject.TextAt("compatibility"));
     }
 
     [Fact]

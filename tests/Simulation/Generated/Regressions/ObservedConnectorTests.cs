@@ -22,7 +22,7 @@ public sealed class ObservedConnectorTests
             .Run();
 
         var copy = ObjectName.Of(ResourceKey.Of(managed.Kind, "platform", managed.Name));
-        Assert.Equal("PAUSED", steps[2].After.Get(copy).Text("status", "state"));
+        Assert.Equal("PAUSED", steps[2].After.Get(copy).TextAt("status", "state"));
     }
 
     private static JsonObject Paused(JsonObject connector)

@@ -60,6 +60,6 @@ public sealed class RejectedSchemaTests
     private static string? LevelAfter(StepRecord step)
     {
         var schema = step.Active.Keys.First(key => key.Kind == "Schema");
-        return step.After.Get(step.Active.ObjectsOf(schema)[0]).Text("compatibility");
+        return step.After.Get(step.Active.ObjectsOf(schema)[0]).TextAt("compatibility");
     }
 }

@@ -16,8 +16,8 @@ public sealed class UserSecretTests
             .Run();
 
         Assert.Equal(
-            steps[2].After.Get("kubernetes/Secret/streaming/login").Text("data", "password"),
-            steps[3].After.Get("kubernetes/Secret/streaming/checkout").Text("data", "password")
+            steps[2].After.Get("kubernetes/Secret/streaming/login").TextAt("data", "password"),
+            steps[3].After.Get("kubernetes/Secret/streaming/checkout").TextAt("data", "password")
         );
     }
 }

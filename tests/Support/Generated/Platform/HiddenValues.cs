@@ -21,7 +21,7 @@ internal sealed class HiddenValues(SimulatedServers servers, PlatformSnapshot sn
     }
 
     private static string Decode(JsonElement secret, string key) =>
-        Encoding.UTF8.GetString(Convert.FromBase64String(secret.Text("data", key) ?? ""));
+        Encoding.UTF8.GetString(Convert.FromBase64String(secret.TextAt("data", key) ?? ""));
 
     private bool IsReady(ResourceKey key) =>
         _live[key].HasCondition("Ready")
@@ -31,9 +31,9 @@ internal sealed class HiddenValues(SimulatedServers servers, PlatformSnapshot sn
 
     private bool IsPasswordRejected(ResourceKey user)
     {
-        if (_live[user].Text("spec", "authentication", "type") != "scram-sha-512")
+        if (_live[user].TextAt("spec", "authentication", "type") != "scram-sha-512")
             return false;
-        var secret = snapshot.Get($"kubernetes/Secret/{user.Namespace}/{_live[user].Text("status", "secret")}");
+        var secret = snapshot.Get($"kubernetes/Secret/{user.Namespace}/{_live[user].TextAt("status", "secret")}");
         var server = _live.ServerOf(_live.ParentOf(user));
         return !servers.Clusters.Any(cluster =>
             server == $"kafka/{cluster.Name}"
@@ -44,10 +44,10 @@ internal sealed class HiddenValues(SimulatedServers servers, PlatformSnapshot sn
     private bool IsSchemaMissing(ResourceKey schema)
     {
         var server = _live.ServerOf(_live.ParentOf(schema));
-        var subject = _live[schema].Text("spec", "subject") ?? schema.Name;
+        var subject = _live[schema].TextAt("spec", "subject") ?? schema.Name;
         return !servers
             .Registries.Where(registry => server == $"registry/{registry.Name}")
             .SelectMany(registry => registry.Server.Subjects.GetValueOrDefault(subject) ?? [])
-            .Any(version => !version.IsDeleted && version.Spec.Schema == _live[schema].Text("spec", "schema"));
+            .Any(version => !version.IsDeleted && version.Spec.Schema == _live[schema].TextAt("spec", "schema"));
     }
 }

@@ -24,8 +24,8 @@ internal static class Grants
         Add(tenant, list, child.NameInServer);
         foreach (var acl in child.Json.Items("spec", "acls"))
         {
-            if (acl.Text("resource", "name") is { } name)
-                Add(tenant, $"{acl.Text("resource", "type")}Prefixes", name);
+            if (acl.TextAt("resource", "name") is { } name)
+                Add(tenant, $"{acl.TextAt("resource", "type")}Prefixes", name);
         }
     }
 

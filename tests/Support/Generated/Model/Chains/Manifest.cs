@@ -16,7 +16,7 @@ internal sealed record Manifest(string Id, string File, JsonElement Json)
     ];
 
     public ResourceKey Key =>
-        ResourceKey.Of(Json.Text("kind")!, Json.Text("metadata", "namespace")!, Json.Text("metadata", "name")!);
+        ResourceKey.Of(Json.TextAt("kind")!, Json.TextAt("metadata", "namespace")!, Json.TextAt("metadata", "name")!);
 
     public KindDefinition Kind => ResourceKinds.Get(Key.Kind);
 
@@ -33,11 +33,11 @@ internal sealed record Manifest(string Id, string File, JsonElement Json)
             _ => null,
         };
 
-    public string NameInServer => Json.Text("spec", NameField!) ?? Key.Name;
+    public string NameInServer => Json.TextAt("spec", NameField!) ?? Key.Name;
 
     /// <summary>The host of the external server that the resource connects to; null for other resources.</summary>
     public string? Host =>
-        Json.Text("spec", "connection") is { } connection
+        Json.TextAt("spec", "connection") is { } connection
             ? Array.Find(Hosts, host => connection.Contains(host, StringComparison.Ordinal))
             : null;
 

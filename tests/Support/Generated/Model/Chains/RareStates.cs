@@ -118,5 +118,5 @@ internal static class RareStates
     private static bool Exists(PlatformSnapshot snapshot, ResourceKey key) => UidOf(snapshot, key) is not null;
 
     private static string? UidOf(PlatformSnapshot snapshot, ResourceKey key) =>
-        snapshot.Get(ObjectName.Of(key)).Text("metadata", "uid");
+        snapshot.Get(ObjectName.Of(key)).TextAt("metadata", "uid");
 }

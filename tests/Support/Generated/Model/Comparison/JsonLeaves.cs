@@ -55,7 +55,7 @@ internal static partial class JsonLeaves
     {
         var field = path.EndsWith("conditions", StringComparison.Ordinal) ? "type" : "name";
         var keys = items.ConvertAll(item =>
-            path == "acls" && item.ValueKind == JsonValueKind.String ? item.GetString() : item.Text(field)
+            path == "acls" && item.ValueKind == JsonValueKind.String ? item.GetString() : item.TextAt(field)
         );
         var hasKeys = !keys.Contains(null) && keys.Distinct().Count() == keys.Count;
         foreach (var (index, item) in items.Index())

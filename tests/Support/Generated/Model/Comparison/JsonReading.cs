@@ -26,7 +26,7 @@ internal static class JsonReading
     }
 
     /// <summary>Returns a string without its quotes, any other value as JSON, and null for an absent value.</summary>
-    public static string? Text(this JsonElement json, params ReadOnlySpan<string> path)
+    public static string? TextAt(this JsonElement json, params ReadOnlySpan<string> path)
     {
         var value = json.Field(path);
         if (!value.Exists())
@@ -35,20 +35,20 @@ internal static class JsonReading
     }
 
     public static long? Number(this JsonElement json, params ReadOnlySpan<string> path) =>
-        long.TryParse(json.Text(path), out var number) ? number : null;
+        long.TryParse(json.TextAt(path), out var number) ? number : null;
 
     public static List<JsonElement> Items(this JsonElement json, params ReadOnlySpan<string> path) =>
         json.Field(path) is { ValueKind: JsonValueKind.Array } list ? [.. list.EnumerateArray()] : [];
 
-    /// <summary>Returns the entries of a map, with each value as <see cref="Text"/> returns it.</summary>
+    /// <summary>Returns the entries of a map, with each value as <see cref="TextAt"/> returns it.</summary>
     public static Dictionary<string, string?> Entries(this JsonElement json, params ReadOnlySpan<string> path) =>
         json.Field(path) is { ValueKind: JsonValueKind.Object } map
-            ? map.EnumerateObject().ToDictionary(entry => entry.Name, entry => entry.Value.Text())
+            ? map.EnumerateObject().ToDictionary(entry => entry.Name, entry => entry.Value.TextAt())
             : [];
 
     public static JsonElement Condition(this JsonElement json, string type) =>
-        json.Items("status", "conditions").Find(condition => condition.Text("type") == type);
+        json.Items("status", "conditions").Find(condition => condition.TextAt("type") == type);
 
     public static bool HasCondition(this JsonElement json, string type) =>
-        json.Condition(type).Text("status") == "True";
+        json.Condition(type).TextAt("status") == "True";
 }

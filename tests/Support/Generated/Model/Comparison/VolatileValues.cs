@@ -23,7 +23,7 @@ internal sealed partial class VolatileValues
         var clusterIds = snapshot
             .Under("kubernetes/KafkaCluster/")
             .Concat(snapshot.Under("kubernetes/ExternalKafkaCluster/"))
-            .Select(cluster => cluster.Value.Text("status", "clusterId"));
+            .Select(cluster => cluster.Value.TextAt("status", "clusterId"));
         var secrets = snapshot
             .Under("kubernetes/Secret/")
             .ToLookup(
@@ -102,18 +102,18 @@ internal sealed partial class VolatileValues
 
     /// <summary>The configuration of the pods of a backup or a restore includes a generated token.</summary>
     private static bool HashesToken(JsonElement json) =>
-        json.Text("metadata", "labels", "gitopskafka.io/cluster")?.Split('.') is ["backup" or "restore", _, ..];
+        json.TextAt("metadata", "labels", "gitopskafka.io/cluster")?.Split('.') is ["backup" or "restore", _, ..];
 
     /// <summary>
     /// The worker uses a hash of the template if it creates a pod before Kubernetes names the revision.
     /// </summary>
     private bool IsNewestRevision(string revision, JsonElement pod)
     {
-        var name = pod.Text("metadata", "name")!;
+        var name = pod.TextAt("metadata", "name")!;
         var statefulSet = _snapshot.Get(
-            $"kubernetes/StatefulSet/{pod.Text("metadata", "namespace")}/{name[..name.LastIndexOf('-')]}"
+            $"kubernetes/StatefulSet/{pod.TextAt("metadata", "namespace")}/{name[..name.LastIndexOf('-')]}"
         );
-        return revision == statefulSet.Text("status", "updateRevision")
+        return revision == statefulSet.TextAt("status", "updateRevision")
             || (
                 statefulSet.Exists()
                 && StatefulSetPods.IsSubstituteRevision(revision, KubeObject.Of(ResourceType.StatefulSets, statefulSet))

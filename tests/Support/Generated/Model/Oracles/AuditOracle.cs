@@ -158,7 +158,7 @@ internal static class AuditOracle
         return !JsonElement.DeepEquals(manifest, previous) || SchemaFile(commit) != SchemaFile(earlier!);
 
         string? SchemaFile(StepRecord record) =>
-            manifest.Text("spec", "schemaFile") is { } path
+            manifest.TextAt("spec", "schemaFile") is { } path
                 ? record.Files.GetValueOrDefault(path.TrimStart('/'))
                 : null;
     }
@@ -167,7 +167,7 @@ internal static class AuditOracle
     private static IEnumerable<Failure> CheckLostDisks(StepRecord step) =>
         from lost in step.Incidents.OfType<Incident.DiskLost>()
         let pod = step.Before.Get($"kubernetes/Pod/{lost.Namespace}/{lost.Pod}")
-        where pod.Text("metadata", "labels", "gitopskafka.io/role") is "broker" or "controller"
+        where pod.TextAt("metadata", "labels", "gitopskafka.io/role") is "broker" or "controller"
         where !step.Events.Any(found => found is PlatformEvent.DiskLost disk && disk.Pod == lost.Pod)
         select new Failure("audit: a lost disk has no event", lost.Pod);
 

@@ -14,7 +14,7 @@ internal static class AutomaticRebalances
         && $"{delta.After}" == $"{BalanceRequest.Rebalance}"
         && step.Active[request.Resource].Field("spec", "rebalance", "automatic") is var policy
         && policy.Exists()
-        && policy.Text("mode") != "Recommend";
+        && policy.TextAt("mode") != "Recommend";
 
     /// <summary>Returns whether the write performs such a rebalance.</summary>
     /// <param name="owners">The resources that declare or own the written object.</param>

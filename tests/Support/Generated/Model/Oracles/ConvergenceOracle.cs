@@ -56,8 +56,8 @@ internal static class ConvergenceOracle
     private static bool IsIncomplete(StepRecord fresh) =>
         fresh.After.Objects.Values.Any(json =>
             RestOracle.LacksReferencedSchema(json)
-            || json.Condition("CaughtUp").Text("reason") == "TargetTopicMissing"
-            || json.Condition("Reconciling").Text("reason") == "InvalidReset"
+            || json.Condition("CaughtUp").TextAt("reason") == "TargetTopicMissing"
+            || json.Condition("Reconciling").TextAt("reason") == "InvalidReset"
         );
 
     /// <summary>
@@ -72,8 +72,8 @@ internal static class ConvergenceOracle
     /// <summary>A restore that has completed stays so, even if its manifest no longer accepts the loss.</summary>
     private static bool AcceptedLossEarlier(StepRecord fresh, StepRecord step) =>
         fresh.After.Objects.Any(entry =>
-            entry.Value.Condition("Ready").Text("reason") == "RecordsWouldBeLost"
-            && step.History.Any(earlier => earlier.After.Get(entry.Key).Text("spec", "acceptRecordLoss") == "true")
+            entry.Value.Condition("Ready").TextAt("reason") == "RecordsWouldBeLost"
+            && step.History.Any(earlier => earlier.After.Get(entry.Key).TextAt("spec", "acceptRecordLoss") == "true")
         );
 
     private static StepRecord? FindOriginal(StepRecord step) =>
@@ -86,11 +86,11 @@ internal static class ConvergenceOracle
         step is { Commit: not null, IsSettled: true, IsRejected: false, IsImpaired: false }
         && step.PlanAtRest.Rejections.IsEmpty
         && !step.After.Objects.Values.Any(RestOracle.IsWaitingOnPurpose)
-        && !step.After.Objects.Values.Any(json => Refusals.Contains(json.Condition("Ready").Text("reason")))
+        && !step.After.Objects.Values.Any(json => Refusals.Contains(json.Condition("Ready").TextAt("reason")))
         // A handover cannot complete while the server of both resources is missing.
         && !step.After.Objects.Values.Any(json =>
-            json.Condition("Blocked").Text("reason") == "HandoverPending"
-            && json.Condition("Ready").Text("reason") == "ClusterNotFound"
+            json.Condition("Blocked").TextAt("reason") == "HandoverPending"
+            && json.Condition("Ready").TextAt("reason") == "ClusterNotFound"
         )
         // A suspension also stops the retries of earlier changes.
         && !step.After.Objects.Values.Any(json =>

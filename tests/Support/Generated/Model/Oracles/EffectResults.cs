@@ -23,7 +23,7 @@ internal static class EffectResults
         {
             Effect.ApplyObject apply => FindUnwritten(step, ObjectName.Of(apply.Desired.Key)),
             Effect.ReplaceObject replace => FindUnwritten(step, ObjectName.Of(replace.Desired.Key)),
-            Effect.DeleteObject delete => step.After.Get(ObjectName.Of(delete.Key)).Text("metadata", "uid")
+            Effect.DeleteObject delete => step.After.Get(ObjectName.Of(delete.Key)).TextAt("metadata", "uid")
             == delete.Uid
                 ? "the object still exists"
                 : null,
@@ -81,8 +81,8 @@ internal static class EffectResults
 
     /// <summary>Returns whether a Kubernetes object exists before and after a step, with different UIDs.</summary>
     public static bool WasReplaced(StepRecord step, string name) =>
-        step.Before.Get(name).Text("metadata", "uid") is { } before
-        && step.After.Get(name).Text("metadata", "uid") is { } after
+        step.Before.Get(name).TextAt("metadata", "uid") is { } before
+        && step.After.Get(name).TextAt("metadata", "uid") is { } after
         && before != after;
 
     private static string? FindOtherLimit(JsonElement entity, SetClientQuota quota)
@@ -96,7 +96,7 @@ internal static class EffectResults
             ("connection_creation_rate", quota.Limits.ConnectionCreationRate),
         ];
         return limits
-            .Select(limit => Compare(limit.Name, limit.Value, entity.Text("quotas", limit.Name)))
+            .Select(limit => Compare(limit.Name, limit.Value, entity.TextAt("quotas", limit.Name)))
             .FirstOrDefault(found => found is not null);
     }
 
@@ -140,7 +140,7 @@ internal static class EffectResults
                         change.Name,
                         change.After,
                         step.After.Get($"{server}/broker/{change.Broker?.ToString() ?? "default"}")
-                            .Text("config", change.Name)
+                            .TextAt("config", change.Name)
                     )
                 )
                 .FirstOrDefault(found => found is not null),
@@ -149,7 +149,7 @@ internal static class EffectResults
                     Compare(
                         volume.Pvc.Name,
                         volume.Desired,
-                        step.After.Get(ObjectName.Of(volume.Pvc)).Text("spec", "resources", "requests", "storage")
+                        step.After.Get(ObjectName.Of(volume.Pvc)).TextAt("spec", "resources", "requests", "storage")
                     )
                 )
                 .FirstOrDefault(found => found is not null),
@@ -162,7 +162,7 @@ internal static class EffectResults
                 : null,
             ClusterEffect.MovePartitions { Plan: { } plan, IsEstimate: false } moves
                 when moves.AssumedRacks.All(broker =>
-                    step.After.Get($"{server}/cluster").Text("racks", $"{broker.Key}") == broker.Value
+                    step.After.Get($"{server}/cluster").TextAt("racks", $"{broker.Key}") == broker.Value
                 ) => FindUnmoved(name => step.After.Get($"{server}/topic/{name}"), plan),
             _ => null,
         };
@@ -176,11 +176,11 @@ internal static class EffectResults
                 when topic(create.Topic).Number("partitions") != count => "it has another number of partitions",
             TopicEffect.CreateTopic create => FindOtherValue(topic(create.Topic), create.Config!),
             TopicEffect.AlterTopicConfig alter => FindOtherValue(topic(alter.Topic), alter.Changes),
-            TopicEffect.AddPartitions add => Compare("partitions", add.To, topic(add.Topic).Text("partitions")),
+            TopicEffect.AddPartitions add => Compare("partitions", add.To, topic(add.Topic).TextAt("partitions")),
             TopicEffect.ChangeReplication change => Compare(
                 "replicationFactor",
                 change.To,
-                topic(change.Topic).Text("replicationFactor")
+                topic(change.Topic).TextAt("replicationFactor")
             ) ?? (change.Plan is null ? null : FindUnmoved(topic, change.Plan)),
             TopicEffect.DeleteTopic delete when topic(delete.Topic).Exists() => "the topic still exists",
             _ => null,
@@ -202,12 +202,12 @@ internal static class EffectResults
             UserEffect.SetQuotas set => Compare(
                 "producer_byte_rate",
                 set.Limits.ProducerByteRate,
-                principal(set.User).Text("quotas", "producer_byte_rate")
+                principal(set.User).TextAt("quotas", "producer_byte_rate")
             )
                 ?? Compare(
                     "consumer_byte_rate",
                     set.Limits.ConsumerByteRate,
-                    principal(set.User).Text("quotas", "consumer_byte_rate")
+                    principal(set.User).TextAt("quotas", "consumer_byte_rate")
                 ),
             _ => null,
         };
@@ -225,7 +225,7 @@ internal static class EffectResults
             from topic in reset.Topics
             from offset in topic.Offsets ?? new Dictionary<string, long>()
             let partition = $"{topic.Name}-{offset.Key}"
-            select Compare(partition, offset.Value, step.After.Get(name).Text("offsets", partition));
+            select Compare(partition, offset.Value, step.After.Get(name).TextAt("offsets", partition));
         return differences.FirstOrDefault(found => found is not null);
     }
 
@@ -242,7 +242,7 @@ internal static class EffectResults
             ConnectorEffect.SetConnectorState set => Compare(
                 "the state",
                 set.State.ToString().ToUpperInvariant(),
-                connector(set.Connector).Text("state")?.ToUpperInvariant()
+                connector(set.Connector).TextAt("state")?.ToUpperInvariant()
             ),
             ConnectorEffect.DeleteConnector delete when connector(delete.Connector).Exists() =>
                 "the connector still exists",
@@ -258,7 +258,7 @@ internal static class EffectResults
                 "the level",
                 level.ToString().ToUpperInvariant(),
                 step.After.Get(set.Subject is null ? $"{server}/config" : $"{server}/subject/{set.Subject}")
-                    .Text("compatibility")
+                    .TextAt("compatibility")
                     ?.Replace("_", "", StringComparison.Ordinal)
                     .ToUpperInvariant()
             ),
@@ -272,7 +272,7 @@ internal static class EffectResults
     private static bool WasReferenced(StepRecord step, string subject) =>
         step.History.Any(earlier =>
             earlier.Active.Keys.Any(key =>
-                earlier.Active[key].Items("spec", "references").Exists(other => other.Text("subject") == subject)
+                earlier.Active[key].Items("spec", "references").Exists(other => other.TextAt("subject") == subject)
             )
         );
 
@@ -297,7 +297,7 @@ internal static class EffectResults
 
     private static string? FindOtherValue(JsonElement live, IEnumerable<KeyValuePair<string, string?>> config) =>
         config
-            .Select(setting => Compare(setting.Key, setting.Value, live.Text("config", setting.Key)))
+            .Select(setting => Compare(setting.Key, setting.Value, live.TextAt("config", setting.Key)))
             .FirstOrDefault(found => found is not null);
 
     private static string? Compare(string what, object? planned, object? actual) =>

@@ -31,7 +31,7 @@ internal static class FollowUpOracle
                 && HasUnsettledInput(step, followUp.Resource),
             FollowUpAction.CleanUp => isGenerated
                 && write.Verb == "delete"
-                && step.After.Get(ObjectName.Of(followUp.Resource)).Text("status", "phase") == "Completed",
+                && step.After.Get(ObjectName.Of(followUp.Resource)).TextAt("status", "phase") == "Completed",
             FollowUpAction.Request => isOwn && !name.IsKubernetes && IsRequested(step, followUp, write, owners),
             _ => isOwn && !name.IsKubernetes && write.Verb != "delete" && IsUnknown(step, followUp.Resource, name),
         };
@@ -55,8 +55,8 @@ internal static class FollowUpOracle
     }
 
     private static bool KeepsPassword(StepRecord step, string name) =>
-        step.Before.Get(name).Text("data", "password") is not { } old
-        || step.After.Get(name).Text("data", "password") is not { } current
+        step.Before.Get(name).TextAt("data", "password") is not { } old
+        || step.After.Get(name).TextAt("data", "password") is not { } current
         || old == current;
 
     /// <summary>

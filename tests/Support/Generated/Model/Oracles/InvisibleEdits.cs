@@ -18,8 +18,8 @@ internal static class InvisibleEdits
         new("KafkaGroup", "offsetReset", "Each ID is applied once, and rule KG-05 warns about an edit that keeps it.")
         {
             When = (step, edit) =>
-                step.Before.Get(ObjectName.Of(edit.Resource)).Text("status", "offsetReset", "id")
-                == step.Active[edit.Resource].Text("spec", "offsetReset", "id"),
+                step.Before.Get(ObjectName.Of(edit.Resource)).TextAt("status", "offsetReset", "id")
+                == step.Active[edit.Resource].TextAt("spec", "offsetReset", "id"),
         },
         new("KafkaCluster", "isolateInternalPrincipals", "Only a cluster from before 0.3.0 is not isolated."),
         new("KafkaCluster", "profile", "It acts in the validation of a commit."),
@@ -63,7 +63,7 @@ internal static class InvisibleEdits
         new("KafkaCluster", @".+\.storage\.reclaimPolicy", "It acts on the volumes of removed nodes."),
         new("KafkaCluster", @"metrics\.jmxExporter\w+", "It configures the exporter, which is disabled.")
         {
-            When = (step, edit) => step.Active[edit.Resource].Text("spec", "metrics", "jmxExporter") != "true",
+            When = (step, edit) => step.Active[edit.Resource].TextAt("spec", "metrics", "jmxExporter") != "true",
         },
         new(
             "GitSource",
@@ -72,7 +72,7 @@ internal static class InvisibleEdits
         ),
         new("KafkaRestore", @"\w+", "A restore runs once, and has no pod after it has completed.")
         {
-            When = (step, edit) => step.Before.Get(ObjectName.Of(edit.Resource)).Text("status", "phase") == "Completed",
+            When = (step, edit) => step.Before.Get(ObjectName.Of(edit.Resource)).TextAt("status", "phase") == "Completed",
         },
         new("KafkaBackup|KafkaRestore", @"\w+\.volume", "The access mode only limits the number of shards.")
         {
@@ -89,7 +89,7 @@ internal static class InvisibleEdits
             When = (step, edit) =>
                 edit.After is null
                 || edit.After
-                    == step.Before.Get(ObjectName.Of(edit.Resource)).Text("status", edit.Path["spec.".Length..]),
+                    == step.Before.Get(ObjectName.Of(edit.Resource)).TextAt("status", edit.Path["spec.".Length..]),
         },
         // StatusClaims checks that the server has each value that is set again.
         new("KafkaTopic|KafkaUser|Schema", "config|quotas|compatibility", "An external server keeps an omitted value.")
@@ -138,7 +138,7 @@ internal static class InvisibleEdits
                 edit is { Before: null or "4096", After: null or "4096" }
                 || (
                     edit.After is null
-                    && step.Active[edit.Resource].Text("spec", "clusterRef", "kind") == "ExternalKafkaCluster"
+                    && step.Active[edit.Resource].TextAt("spec", "clusterRef", "kind") == "ExternalKafkaCluster"
                 ),
         },
         new("KafkaCluster|KafkaConnect", @"(.+\.)?logging", "The level INFO and the format text are the defaults.")
@@ -191,8 +191,8 @@ internal static class InvisibleEdits
         before.Exists()
         && after.Exists()
         && JsonElement.DeepEquals(before.Field("spec"), after.Field("spec"))
-        && before.Text("metadata", "annotations", "gitopskafka.io/desired-hash")
-            != after.Text("metadata", "annotations", "gitopskafka.io/desired-hash");
+        && before.TextAt("metadata", "annotations", "gitopskafka.io/desired-hash")
+            != after.TextAt("metadata", "annotations", "gitopskafka.io/desired-hash");
 
     /// <param name="Kinds">A pattern for the kind.</param>
     /// <param name="Fields">A pattern for the path below <c>spec</c>. It includes the fields inside a match.</param>

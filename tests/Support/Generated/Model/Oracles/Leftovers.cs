@@ -9,7 +9,7 @@ internal static class Leftovers
     public static bool HadPolicyRetain(string topic, StepRecord step) =>
         FindRemoval(topic, step) is { } removal
         && OwnersBefore(removal, topic)
-            .Any(key => removal.Before.Get(ObjectName.Of(key)).Text("spec", "deletionPolicy") == "Retain");
+            .Any(key => removal.Before.Get(ObjectName.Of(key)).TextAt("spec", "deletionPolicy") == "Retain");
 
     /// <summary>Returns whether a PVC was not under the reclaim policy Delete when its pod was removed.</summary>
     public static bool IsRetainedVolume(string claim, StepRecord step)
@@ -22,7 +22,7 @@ internal static class Leftovers
         var removal = step.History.FirstOrDefault(earlier => earlier.Before.Get(pod).Exists()) ?? step;
         var remaining = removal.After.Get(ObjectName.Of(owner));
         var cluster = remaining.Exists() ? remaining : removal.Before.Get(ObjectName.Of(owner));
-        return cluster.Text("spec", role, "storage", "reclaimPolicy") != "Delete";
+        return cluster.TextAt("spec", role, "storage", "reclaimPolicy") != "Delete";
     }
 
     /// <summary>
@@ -35,15 +35,15 @@ internal static class Leftovers
             return WriteMatching
                 .OwnersInKubernetes(step.After, secret)
                 .Any(cluster => step.Active.Contains(cluster) || HasVolumes($"{cluster}"));
-        var user = step.After.Get(secret).Text("metadata", "annotations", "gitopskafka.io/retained-for");
+        var user = step.After.Get(secret).TextAt("metadata", "annotations", "gitopskafka.io/retained-for");
         return step
             .After.Under("kubernetes/KafkaOperation/")
             .Select(record => record.Value)
             .Any(record =>
-                record.Text("spec", "type") == "user-removal"
-                && record.Text("status", "phase") == "Waiting"
-                && record.Text("spec", "resource") == $"KafkaUser/{ObjectName.Parse(secret).Scope}/{user}"
-                && HasVolumes(record.Text("spec", "parent"))
+                record.TextAt("spec", "type") == "user-removal"
+                && record.TextAt("status", "phase") == "Waiting"
+                && record.TextAt("spec", "resource") == $"KafkaUser/{ObjectName.Parse(secret).Scope}/{user}"
+                && HasVolumes(record.TextAt("spec", "parent"))
             );
 
         bool HasVolumes(string? cluster) =>
@@ -70,8 +70,8 @@ internal static class Leftovers
         var server = live.ParentOf(key);
         return live[key].HasCondition("Ready")
             && new[] { live[server], removal.Active[server] }.All(version =>
-                version.Text("spec", "allowDeletion") == "true"
-                && version.Text("spec", "mode") != "Observe"
+                version.TextAt("spec", "allowDeletion") == "true"
+                && version.TextAt("spec", "mode") != "Observe"
                 && !version.Field("spec", "ownership").Exists()
             );
     }

@@ -68,12 +68,12 @@ internal static partial class LegitimateDifferences
         },
         new("KafkaBackup", @"status\.conditions\[RecoveryPointHealthy\].*", "A suspended backup becomes overdue.")
         {
-            When = (difference, step) => step.After.Get(difference.Name).Text("spec", "suspend") == "true",
+            When = (difference, step) => step.After.Get(difference.Name).TextAt("spec", "suspend") == "true",
         },
         new("KafkaBackup", @"status\..*", "A backup that is suspended from the start has no checkpoint to report.")
         {
             When = (difference, step) =>
-                step.After.Get(difference.Name).Text("spec", "suspend") == "true"
+                step.After.Get(difference.Name).TextAt("spec", "suspend") == "true"
                 && (difference.Left is null || (difference.Right is null && WasRecreated(difference, step))),
         },
         new("topic", "", "A topic stays in Kafka if an administrator deletes its resource or its namespace.")
@@ -100,7 +100,7 @@ internal static partial class LegitimateDifferences
         new("ExternalKafkaCluster", @"status\.conditions\[SlaHealthy\].*", "An outage has used the error budget.")
         {
             When = (difference, step) =>
-                step.After.Get(difference.Name).Condition("SlaHealthy").Text("status") == "False"
+                step.After.Get(difference.Name).Condition("SlaHealthy").TextAt("status") == "False"
                 && step.History.Any(earlier => earlier.Incidents.OfType<Incident.ServerAvailability>().Any()),
         },
         new("topic", "", "A topic stays in Kafka if its resource had the deletion policy Retain.")
@@ -142,7 +142,7 @@ internal static partial class LegitimateDifferences
                     key.Kind == "KafkaConnect"
                     && step.Active[key]
                         .Items("spec", "secrets")
-                        .Exists(entry => entry.Text("name") == secret.Text("metadata", "name"))
+                        .Exists(entry => entry.TextAt("name") == secret.TextAt("metadata", "name"))
                 ),
         },
         new("KafkaOperation", "", "The placement decides whether an automatic rebalance runs.")
@@ -154,7 +154,7 @@ internal static partial class LegitimateDifferences
                 && step.Active.Keys.Any(key =>
                     key.Namespace == record.Scope
                     && step.Active[key].Field("spec", "rebalance", "automatic").Exists()
-                    && step.Active[key].Text("metadata", "annotations", "gitopskafka.io/rebalance") is null
+                    && step.Active[key].TextAt("metadata", "annotations", "gitopskafka.io/rebalance") is null
                 ),
         },
         new("KafkaOperation", "", "A new connector skips its offset request, while one that is only observed keeps it.")
@@ -162,7 +162,7 @@ internal static partial class LegitimateDifferences
             When = (difference, step) =>
                 difference.Right is null
                 && ObjectName.Parse(difference.Name).Name.StartsWith("connector-offsets-", StringComparison.Ordinal)
-                && ResourceKey.Parse(difference.OnlyLeft.Text("spec", "resource")!) is var connector
+                && ResourceKey.Parse(difference.OnlyLeft.TextAt("spec", "resource")!) is var connector
                 && step.Active.IsOnlyObserved(connector),
         },
         new("KafkaOperation", "", "A record is deleted with its namespace.")
@@ -184,7 +184,7 @@ internal static partial class LegitimateDifferences
         {
             When = (difference, step) =>
                 WorkerRecords.IsBudgetLock(difference.Name)
-                && step.After.Get(difference.Name).Text("data", "holder") is null or "",
+                && step.After.Get(difference.Name).TextAt("data", "holder") is null or "",
         },
         new(
             "topic|KafkaMirror",
@@ -201,7 +201,7 @@ internal static partial class LegitimateDifferences
                 step.History.SelectMany(earlier =>
                         earlier.After.Get(difference.Name).Items("metadata", "ownerReferences")
                     )
-                    .DistinctBy(owner => owner.Text("name"))
+                    .DistinctBy(owner => owner.TextAt("name"))
                     .Count() > 1,
         },
         new("subject", @"versions\[.*", "A registry keeps every version, and a revert registers no new one."),
@@ -318,7 +318,7 @@ internal static partial class LegitimateDifferences
                 step
                     .History.SelectMany(earlier => earlier.After.Under("kubernetes/KafkaBackup/"))
                     .Any(backup =>
-                        backup.Value.Text("spec", "storage", "volume", "claimName")
+                        backup.Value.TextAt("spec", "storage", "volume", "claimName")
                         == ObjectName.Parse(difference.Name).Name
                     ),
         },
@@ -354,12 +354,12 @@ internal static partial class LegitimateDifferences
         && !step
             .After.Under("kubernetes/Pod/")
             .SelectMany(pod => pod.Value.Items("spec", "volumes"))
-            .Any(volume => volume.Text("persistentVolumeClaim", "claimName") == ObjectName.Parse(pvc).Name);
+            .Any(volume => volume.TextAt("persistentVolumeClaim", "claimName") == ObjectName.Parse(pvc).Name);
 
     private static bool WasRecreated(SnapshotDifference difference, StepRecord step) =>
         step.History.Any(earlier =>
-            earlier.Before.Get(difference.Name).Text("metadata", "uid") is { } uid
-            && uid != step.After.Get(difference.Name).Text("metadata", "uid")
+            earlier.Before.Get(difference.Name).TextAt("metadata", "uid") is { } uid
+            && uid != step.After.Get(difference.Name).TextAt("metadata", "uid")
         );
 
     private static bool HadOtherDefaults(SnapshotDifference _, StepRecord step) =>
@@ -367,7 +367,7 @@ internal static partial class LegitimateDifferences
             key.Kind == "KafkaCluster"
             && step.History.Any(earlier =>
                 earlier.Active.Contains(key)
-                && earlier.Active[key].Text("spec", "config") != step.Active[key].Text("spec", "config")
+                && earlier.Active[key].TextAt("spec", "config") != step.Active[key].TextAt("spec", "config")
             )
         );
 
@@ -377,7 +377,7 @@ internal static partial class LegitimateDifferences
         var server = $"kafka/{ObjectName.Parse(difference.Name).Scope}";
         var cluster = step.Active.Keys.FirstOrDefault(key => step.Active.ServerOf(key) == server);
         var setting = difference.Path["config.".Length..];
-        var desired = step.Active[cluster].Text("spec", "config", setting)
+        var desired = step.Active[cluster].TextAt("spec", "config", setting)
             ?? DynamicSettings.Of(KafkaVersions.Newest).FirstOrDefault(known => known.Name == setting)?.Default;
         return (difference.Left is null || difference.Right is null)
             && (difference.Left ?? difference.Right) == desired;

@@ -22,7 +22,7 @@ internal static class Losses
                 new Loss(RiskClass.SkippedRecords, "a group lost a position"),
             ],
             "group" when WasMovedAhead(step, name) => [new Loss(RiskClass.SkippedRecords, "a group was moved ahead")],
-            "connector" when before.Text("state") == "Running" && after.Text("state") is "Paused" or "Stopped" =>
+            "connector" when before.TextAt("state") == "Running" && after.TextAt("state") is "Paused" or "Stopped" =>
             [
                 new Loss(RiskClass.Availability, "a connector was halted"),
             ],
@@ -60,14 +60,14 @@ internal static class Losses
         WriteMatching
             .OwnersInKubernetes(step.Before, secret)
             .Any(user =>
-                step.Before.Get(ObjectName.Of(user)).Text("status", "secret") == ObjectName.Parse(secret).Name
+                step.Before.Get(ObjectName.Of(user)).TextAt("status", "secret") == ObjectName.Parse(secret).Name
             );
 
     /// <summary>A graceful rotation keeps the previous password valid.</summary>
     private static bool IsPasswordReplaced(JsonElement before, JsonElement after) =>
-        before.Items("metadata", "ownerReferences").Exists(owner => owner.Text("kind") == "KafkaUser")
-        && before.Text("data", "password") is { } old
-        && after.Text("data", "password") is { } current
+        before.Items("metadata", "ownerReferences").Exists(owner => owner.TextAt("kind") == "KafkaUser")
+        && before.TextAt("data", "password") is { } old
+        && after.TextAt("data", "password") is { } current
         && old != current
         && !after.Field("metadata", "annotations", "gitopskafka.io/previous-user-name").Exists();
 
@@ -78,7 +78,7 @@ internal static class Losses
         JsonElement after
     )
     {
-        if (after.Text("id") != before.Text("id"))
+        if (after.TextAt("id") != before.TextAt("id"))
         {
             yield return new Loss(RiskClass.DataLoss, "a topic was deleted");
             yield break;
@@ -147,7 +147,7 @@ internal static class Losses
                 ?? (defaults.Number("log.retention.minutes") * 60_000)
                 ?? (defaults.Number("log.retention.hours") * 3_600_000)
                 ?? DefaultRetentionMs;
-            var policy = own.Text("cleanup.policy") ?? defaults.Text("log.cleanup.policy") ?? "delete";
+            var policy = own.TextAt("cleanup.policy") ?? defaults.TextAt("log.cleanup.policy") ?? "delete";
             var deletes = policy.Contains("delete", StringComparison.Ordinal);
             return new Retention(
                 Limit(own.Number("retention.ms") ?? defaultMs),

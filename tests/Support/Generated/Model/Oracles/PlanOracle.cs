@@ -179,7 +179,7 @@ internal static class PlanOracle
                 continue;
             var owners = WriteMatching.OwnersOf(step, name);
             var planned = ExpectedEffects(preview, owners)
-                .Sum(effect => RestartsOf(pod.Text("metadata", "name")!, effect));
+                .Sum(effect => RestartsOf(pod.TextAt("metadata", "name")!, effect));
             var deletions = step
                 .Writes.Where(write => write is { Verb: "delete", HadEffect: true } && write.Target == name)
                 .ToList();

@@ -38,7 +38,7 @@ internal static class ReconcileOracle
     /// <summary><see cref="RestOracle"/> checks that such a wait has a cause.</summary>
     private static bool MayStillComplete(JsonElement resource) =>
         resource.Field("metadata", "deletionTimestamp").Exists()
-        || (resource.HasCondition("Reconciling") && resource.Condition("Ready").Text("status") == "Unknown");
+        || (resource.HasCondition("Reconciling") && resource.Condition("Ready").TextAt("status") == "Unknown");
 
     private static IEnumerable<string> FindDifferences(StepRecord step, PlatformSnapshot snapshot)
     {
@@ -47,8 +47,8 @@ internal static class ReconcileOracle
         var live = ResourceSet.Of(snapshot);
         var scheduled = step.PlanAtRest.Plan.Changes.Where(change => change.IsScheduled).Select(change => change.Key);
         var fromGit = live.Keys.Where(key =>
-            live[key].Text("metadata", "labels", "gitopskafka.io/source") == "platform"
-            && live[key].Condition("Blocked").Text("reason") is not ("DeletionDelayed" or "DelayedDeletionPending")
+            live[key].TextAt("metadata", "labels", "gitopskafka.io/source") == "platform"
+            && live[key].Condition("Blocked").TextAt("reason") is not ("DeletionDelayed" or "DelayedDeletionPending")
         );
         return from key in step.Head.Keys.Union(fromGit).Except(scheduled)
             from difference in Compare(step.Head[key], snapshot, live, key)
@@ -79,7 +79,7 @@ internal static class ReconcileOracle
         if (
             manifest.Field("spec", "offsetReset").Exists()
             && !live.IsOnlyObserved(key)
-            && live[key].Text("status", "offsetReset", "state") != "Applied"
+            && live[key].TextAt("status", "offsetReset", "state") != "Applied"
         )
             differences.Add("the reset is not applied");
         return differences;

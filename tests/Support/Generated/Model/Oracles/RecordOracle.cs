@@ -17,13 +17,13 @@ internal static class RecordOracle
     private static IEnumerable<Failure> Check(StepRecord step, string name, HashSet<string> verbs)
     {
         var (before, after) = (step.Before.Get(name), step.After.Get(name));
-        if (verbs.Contains("delete") && (ResultOf(before) is null || before.Text("spec", "remembered") == "true"))
+        if (verbs.Contains("delete") && (ResultOf(before) is null || before.TextAt("spec", "remembered") == "true"))
             yield return new Failure("records: a record was deleted while it was needed", name);
         if (!after.Exists())
             yield break;
 
-        var detail = $"{name} ({after.Text("spec", "description")})";
-        if (!before.Exists() && after.Text("spec", "cause") == "commit" && !IsPlanned(step, after))
+        var detail = $"{name} ({after.TextAt("spec", "description")})";
+        if (!before.Exists() && after.TextAt("spec", "cause") == "commit" && !IsPlanned(step, after))
             yield return new Failure("records: an operation was not planned", detail);
         if (ResultOf(before) is { } result && IsSameObject(before, after) && result != ResultOf(after))
             yield return new Failure("records: a result was changed", $"{detail} was {result}");
@@ -37,17 +37,17 @@ internal static class RecordOracle
     }
 
     private static string? ResultOf(JsonElement record) =>
-        record.Text("status", "phase") is { } phase and not ("Waiting" or "Running") ? phase : null;
+        record.TextAt("status", "phase") is { } phase and not ("Waiting" or "Running") ? phase : null;
 
     private static bool IsSameObject(JsonElement before, JsonElement after) =>
-        before.Exists() && before.Text("metadata", "uid") == after.Text("metadata", "uid");
+        before.Exists() && before.TextAt("metadata", "uid") == after.TextAt("metadata", "uid");
 
     /// <summary>Incidents and rejected commits have no plan, and the work of the active commit continues.</summary>
     private static bool IsPlanned(StepRecord step, JsonElement record) =>
         step is not { IsRejected: false, Preview.Plan: { } plan }
         || plan.Changes.Select(change => change.Key)
             .Concat(plan.Outstanding.Select(work => work.Key))
-            .Any(key => $"{key}" == record.Text("spec", "resource"));
+            .Any(key => $"{key}" == record.TextAt("spec", "resource"));
 
     private static bool IsLogged(StepRecord step, string name, JsonElement record) =>
         step

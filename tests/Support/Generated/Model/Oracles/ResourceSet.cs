@@ -42,9 +42,9 @@ internal sealed class ResourceSet(IReadOnlyDictionary<ResourceKey, JsonElement> 
             foreach (var json in YamlTree.Read(path, Encoding.UTF8.GetBytes(text)).Documents.Select(ToJson))
             {
                 var key = ResourceKey.TryOf(
-                    json.Text("kind") ?? "",
-                    json.Text("metadata", "namespace") ?? "",
-                    json.Text("metadata", "name") ?? ""
+                    json.TextAt("kind") ?? "",
+                    json.TextAt("metadata", "namespace") ?? "",
+                    json.TextAt("metadata", "name") ?? ""
                 );
                 if (key is not null)
                     (resources[key], paths[key]) = (json, path);
@@ -85,9 +85,9 @@ internal sealed class ResourceSet(IReadOnlyDictionary<ResourceKey, JsonElement> 
     public string? ServerOf(ResourceKey? key)
     {
         var connection = this[key].Field("spec", "connection");
-        var host = Uri.TryCreate(connection.Text("url"), UriKind.Absolute, out var url)
+        var host = Uri.TryCreate(connection.TextAt("url"), UriKind.Absolute, out var url)
             ? url.Host
-            : connection.Text("bootstrapServers")?.Split(':')[0];
+            : connection.TextAt("bootstrapServers")?.Split(':')[0];
         return key?.Kind switch
         {
             "KafkaCluster" => $"kafka/{key.Namespace}.{key.Name}",
@@ -108,11 +108,11 @@ internal sealed class ResourceSet(IReadOnlyDictionary<ResourceKey, JsonElement> 
         var spec = this[key].Field("spec");
         return key.Kind switch
         {
-            "KafkaTopic" => [$"{server}/topic/{spec.Text("topicName") ?? key.Name}"],
+            "KafkaTopic" => [$"{server}/topic/{spec.TextAt("topicName") ?? key.Name}"],
             "KafkaUser" => [$"{server}/principal/{PrincipalOf(key, spec)}"],
-            "KafkaGroup" => [$"{server}/group/{spec.Text("groupId") ?? key.Name}"],
-            "Schema" => [$"{server}/subject/{spec.Text("subject") ?? key.Name}"],
-            "KafkaConnector" => [$"{server}/connector/{spec.Text("connectorName") ?? key.Name}"],
+            "KafkaGroup" => [$"{server}/group/{spec.TextAt("groupId") ?? key.Name}"],
+            "Schema" => [$"{server}/subject/{spec.TextAt("subject") ?? key.Name}"],
+            "KafkaConnector" => [$"{server}/connector/{spec.TextAt("connectorName") ?? key.Name}"],
             "KafkaMirror" =>
             [
                 $"{server}/connector/{key.Name}.mirror-source",
@@ -129,14 +129,14 @@ internal sealed class ResourceSet(IReadOnlyDictionary<ResourceKey, JsonElement> 
         );
 
     /// <summary>Returns whether the server of a resource is in the mode Observe.</summary>
-    public bool IsOnlyObserved(ResourceKey key) => this[ParentOf(key)].Text("spec", "mode") == "Observe";
+    public bool IsOnlyObserved(ResourceKey key) => this[ParentOf(key)].TextAt("spec", "mode") == "Observe";
 
     /// <summary>A graceful rotation alternates between two principals.</summary>
     private bool HasTwoNames(ResourceKey key) => this[key].Field("spec", "authentication", "rotation").Exists();
 
     private static string PrincipalOf(ResourceKey key, JsonElement spec)
     {
-        var name = spec.Text("principal") ?? spec.Text("userName") ?? key.Name;
+        var name = spec.TextAt("principal") ?? spec.TextAt("userName") ?? key.Name;
         return name.StartsWith("User:", StringComparison.Ordinal) ? name["User:".Length..] : name;
     }
 
@@ -144,9 +144,9 @@ internal sealed class ResourceSet(IReadOnlyDictionary<ResourceKey, JsonElement> 
     {
         var reference = this[key].Field("spec", field);
         return ResourceKey.TryOf(
-            reference.Text("kind") ?? ReferenceKinds[field],
-            reference.Text("namespace") ?? key.Namespace,
-            reference.Text("name") ?? ""
+            reference.TextAt("kind") ?? ReferenceKinds[field],
+            reference.TextAt("namespace") ?? key.Namespace,
+            reference.TextAt("name") ?? ""
         );
     }
 

@@ -65,7 +65,7 @@ internal static class RestOracle
     {
         var resource = live[key];
         var ready = resource.Condition("Ready");
-        var state = $"{key}: {ready.Text("reason")}: {ready.Text("message")}";
+        var state = $"{key}: {ready.TextAt("reason")}: {ready.TextAt("message")}";
         if (HasProblem(resource) && !step.IsReported(key) && !live.ReferencesOf(key).Any(step.IsReported))
             yield return new Failure($"rest: the problem of a {key.Kind} is not reported", $"{state}; {Quote(step)}");
         // The plan of a rejected commit does not show the denials of the active one, and it completes no handover.
@@ -74,7 +74,7 @@ internal static class RestOracle
             || PlannedWork.IsDenied(step.PlanAtRest, key)
             || (
                 step.IsRejected
-                && ready.Text("reason") is "Invalid" or "RulesBroken" or "DeclaredTwice" or "WaitingForOwner"
+                && ready.TextAt("reason") is "Invalid" or "RulesBroken" or "DeclaredTwice" or "WaitingForOwner"
             )
             || (step.IsRejected && state.Contains("denied the request", StringComparison.Ordinal));
         if (step.IsImpaired || isRefused || IsSuspended(resource) || LacksReferencedSchema(resource))
@@ -85,21 +85,21 @@ internal static class RestOracle
         var isWaiting =
             resource.HasCondition("Reconciling")
             || resource.Field("metadata", "deletionTimestamp").Exists()
-            || ready.Text("reason") is "DeadlineExceeded" or "Invalid";
+            || ready.TextAt("reason") is "DeadlineExceeded" or "Invalid";
         if (
             isWaiting
             && !IsWaitingOnPurpose(resource)
-            && !WaitsForUser.Contains(ready.Text("reason"))
+            && !WaitsForUser.Contains(ready.TextAt("reason"))
             && !LacksTopicOfReset(step, live, key)
-            && !(ready.Text("reason") == "WaitingForOwner" && HasProtectedOwner(live, key))
+            && !(ready.TextAt("reason") == "WaitingForOwner" && HasProtectedOwner(live, key))
             && !live.ReferencesOf(key)
                 .Any(other => !live[other].HasCondition("Ready") || live[other].Number("spec", "replicas") == 0)
             && !(
-                ready.Text("reason") == "WaitingForSecret"
+                ready.TextAt("reason") == "WaitingForSecret"
                 && live.ReferencesOf(key).Any(other => live[other].HasCondition("Blocked"))
             )
         )
-            yield return new Failure($"rest: a {key.Kind} stays in {ready.Text("reason")}", state);
+            yield return new Failure($"rest: a {key.Kind} stays in {ready.TextAt("reason")}", state);
     }
 
     private static IEnumerable<Failure> CheckProblems(StepRecord step, ResourceSet live)
@@ -150,7 +150,7 @@ internal static class RestOracle
             );
             var isRequested =
                 !IsSuspended(live[cluster])
-                && live[cluster].Text("metadata", "annotations", "gitopskafka.io/rebalance")?.Split(':')[0]
+                && live[cluster].TextAt("metadata", "annotations", "gitopskafka.io/rebalance")?.Split(':')[0]
                     == $"drain={podName[(podName.LastIndexOf('-') + 1)..]}";
             var isUnderReplicated = topics.Exists(topic =>
                 topic.Items("isr").Exists(isr => isr.GetArrayLength() < topic.Number("replicationFactor"))
@@ -166,9 +166,9 @@ internal static class RestOracle
     /// </summary>
     private static IEnumerable<Failure> CheckHandovers(ResourceSet live) =>
         from old in live.Keys
-        where live[old].Condition("Blocked").Text("reason") == "HandoverPending"
+        where live[old].Condition("Blocked").TextAt("reason") == "HandoverPending"
         from successor in live.ObjectsOf(old).SelectMany(live.Declaring)
-        where live[successor].Condition("Blocked").Text("reason") is null or "DriftReportOnly"
+        where live[successor].Condition("Blocked").TextAt("reason") is null or "DriftReportOnly"
         let isCompared = live.IsOnlyObserved(successor) && live[successor].HasCondition("Stalled")
         where live[successor].HasCondition("Ready") || isCompared
         select new Failure($"rest: the handover of a {old.Kind} does not complete", $"{old} waits for {successor}");
@@ -222,19 +222,19 @@ internal static class RestOracle
 
     /// <summary>Returns whether a schema waits until a user registers the version that it references.</summary>
     public static bool LacksReferencedSchema(JsonElement resource) =>
-        resource.Condition("Ready").Text("reason") == "ReferenceNotRegistered";
+        resource.Condition("Ready").TextAt("reason") == "ReferenceNotRegistered";
 
     /// <summary>A protected resource keeps its object until a user lifts the protection.</summary>
     private static bool HasProtectedOwner(ResourceSet live, ResourceKey key) =>
         live.ObjectsOf(key)
             .SelectMany(live.Declaring)
-            .Any(other => other != key && live[other].Condition("Blocked").Text("reason") == "DeletionProtected");
+            .Any(other => other != key && live[other].Condition("Blocked").TextAt("reason") == "DeletionProtected");
 
     private static bool LacksTopicOfReset(StepRecord step, ResourceSet live, ResourceKey key) =>
         live[key]
             .Items("spec", "offsetReset", "topics")
             .Exists(topic =>
-                !step.After.Get($"{live.ServerOf(live.ParentOf(key))}/topic/{topic.Text("name")}").Exists()
+                !step.After.Get($"{live.ServerOf(live.ParentOf(key))}/topic/{topic.TextAt("name")}").Exists()
             );
 
     private static bool HasProblem(JsonElement resource) =>
@@ -242,19 +242,19 @@ internal static class RestOracle
         || resource.HasCondition("Blocked")
         || resource.Field("metadata", "deletionTimestamp").Exists()
         || IsSuspended(resource)
-        || (resource.Text("kind") == "KafkaMirror" && resource.Items("status", "gaps").Count > 0)
-        || resource.Items("status", "conditions").Exists(condition => MirrorFaults.Contains(condition.Text("reason")))
+        || (resource.TextAt("kind") == "KafkaMirror" && resource.Items("status", "gaps").Count > 0)
+        || resource.Items("status", "conditions").Exists(condition => MirrorFaults.Contains(condition.TextAt("reason")))
         || resource
             .Items("status", "conditions")
             .Exists(condition =>
-                condition.Text("type")!.EndsWith("Healthy", StringComparison.Ordinal)
-                && condition.Text("status") != "True"
+                condition.TextAt("type")!.EndsWith("Healthy", StringComparison.Ordinal)
+                && condition.TextAt("status") != "True"
             );
 
     /// <summary>Returns whether a change waits for a declared maintenance window or soak time.</summary>
     public static bool IsWaitingOnPurpose(JsonElement resource)
     {
-        var message = resource.Condition("Ready").Text("message") ?? "";
+        var message = resource.Condition("Ready").TextAt("message") ?? "";
         return (resource.Items("spec", "rolling", "windows").Count > 0 && Says("waiting for a window"))
             || (resource.Field("spec", "upgrade", "soak").Exists() && Says("waiting for the soak time"));
 
@@ -263,8 +263,8 @@ internal static class RestOracle
 
     /// <summary>A suspended KafkaBackup only has no pods, and its changes are still applied.</summary>
     private static bool IsSuspended(JsonElement resource) =>
-        resource.Text("metadata", "annotations", "gitopskafka.io/suspend") is not (null or "false")
-        || (resource.Text("kind") == "GitSource" && resource.Text("spec", "suspend") == "true");
+        resource.TextAt("metadata", "annotations", "gitopskafka.io/suspend") is not (null or "false")
+        || (resource.TextAt("kind") == "GitSource" && resource.TextAt("spec", "suspend") == "true");
 
     private static string Quote(StepRecord step) =>
         step.Problems.IsEmpty ? "status -A reports nothing" : $"status -A reports: {string.Join(" | ", step.Problems)}";

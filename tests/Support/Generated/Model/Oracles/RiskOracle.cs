@@ -81,7 +81,7 @@ internal static partial class RiskOracle
             var remaining = step.After.Get(ObjectName.Of(owner));
             var cluster = remaining.Exists() ? remaining : step.Before.Get(ObjectName.Of(owner));
             var role = ObjectName.Parse(name).Name.Split('-')[^2];
-            var deletes = cluster.Text("spec", role, "storage", "reclaimPolicy") == "Delete";
+            var deletes = cluster.TextAt("spec", role, "storage", "reclaimPolicy") == "Delete";
             if (!deletes && !step.After.Get(name).Exists())
                 yield return new Failure("risk: a retained volume was deleted", name);
             if (deletes && !remaining.Exists() && step.After.Get(name).Exists())
@@ -113,7 +113,7 @@ internal static partial class RiskOracle
                 if (
                     writes.Exists(write => write.Verb == "delete")
                     || !after.Exists()
-                    || after.Text("id") != before.Text("id")
+                    || after.TextAt("id") != before.TextAt("id")
                 )
                     yield return new Failure($"risk: a declared {sort} was deleted", name);
                 continue;

@@ -42,27 +42,27 @@ internal static class StatusClaims
         {
             "KafkaTopic" =>
             [
-                new("partitions", status.Text("partitions"), own.Text("partitions")),
-                new("replicationFactor", status.Text("replicationFactor"), own.Text("replicationFactor")),
+                new("partitions", status.TextAt("partitions"), own.TextAt("partitions")),
+                new("replicationFactor", status.TextAt("replicationFactor"), own.TextAt("replicationFactor")),
             ],
-            "KafkaConnector" when step.IsImpaired && status.Text("state") == "UNKNOWN" => [],
-            "KafkaConnector" => [new("state", status.Text("state"), own.Text("state"))],
-            "KafkaUser" when status.Text("secret") is { } secret =>
+            "KafkaConnector" when step.IsImpaired && status.TextAt("state") == "UNKNOWN" => [],
+            "KafkaConnector" => [new("state", status.TextAt("state"), own.TextAt("state"))],
+            "KafkaUser" when status.TextAt("secret") is { } secret =>
             [
                 Exists("secret", snapshot.Get($"kubernetes/Secret/{key.Namespace}/{secret}")),
             ],
             "KafkaCluster" =>
             [
-                new("desiredBrokers", status.Text("desiredBrokers"), $"{cluster.Items("brokers").Count}"),
-                new("readyBrokers", status.Text("readyBrokers"), $"{cluster.Items("brokers").Count}"),
-                new("clusterId", status.Text("clusterId"), cluster.Text("id")),
+                new("desiredBrokers", status.TextAt("desiredBrokers"), $"{cluster.Items("brokers").Count}"),
+                new("readyBrokers", status.TextAt("readyBrokers"), $"{cluster.Items("brokers").Count}"),
+                new("clusterId", status.TextAt("clusterId"), cluster.TextAt("id")),
             ],
             "ExternalKafkaCluster" =>
             [
-                new("brokers", status.Text("brokers"), $"{cluster.Items("brokers").Count}"),
-                new("clusterId", status.Text("clusterId"), cluster.Text("id")),
+                new("brokers", status.TextAt("brokers"), $"{cluster.Items("brokers").Count}"),
+                new("clusterId", status.TextAt("clusterId"), cluster.TextAt("id")),
             ],
-            _ => [new("readyReplicas", status.Text("readyReplicas"), $"{CountReadyPods(snapshot, key)}")],
+            _ => [new("readyReplicas", status.TextAt("readyReplicas"), $"{CountReadyPods(snapshot, key)}")],
         };
     }
 
@@ -73,38 +73,38 @@ internal static class StatusClaims
         var own = objects.FirstOrDefault();
         var existence = objects.Select(json => Exists("existence", json));
         var config = spec.Entries("config")
-            .Select(entry => new Claim($"config {entry.Key}", entry.Value, own.Text("config", entry.Key)));
+            .Select(entry => new Claim($"config {entry.Key}", entry.Value, own.TextAt("config", entry.Key)));
         return key.Kind switch
         {
             "KafkaTopic" =>
             [
                 .. existence,
                 .. config,
-                new("partitions", spec.Text("partitions"), own.Text("partitions")),
-                new("replicationFactor", spec.Text("replicationFactor"), own.Text("replicationFactor")),
+                new("partitions", spec.TextAt("partitions"), own.TextAt("partitions")),
+                new("replicationFactor", spec.TextAt("replicationFactor"), own.TextAt("replicationFactor")),
             ],
             "KafkaConnector" =>
             [
                 .. existence,
                 .. config.Where(claim => !claim.Claimed!.Contains("${", StringComparison.Ordinal)),
-                new("class", spec.Text("class"), own.Text("config", "connector.class")),
-                new("tasksMax", spec.Text("tasksMax"), own.Text("config", "tasks.max")),
-                new("state", spec.Text("state"), own.Text("state")),
+                new("class", spec.TextAt("class"), own.TextAt("config", "connector.class")),
+                new("tasksMax", spec.TextAt("tasksMax"), own.TextAt("config", "tasks.max")),
+                new("state", spec.TextAt("state"), own.TextAt("state")),
             ],
             "KafkaMirror" =>
             [
                 .. existence,
-                .. objects.Select(json => new Claim("state", spec.Text("state"), json.Text("state"))),
+                .. objects.Select(json => new Claim("state", spec.TextAt("state"), json.TextAt("state"))),
             ],
             "KafkaGroup" => config,
-            "Schema" => [.. existence, new("compatibility", spec.Text("compatibility"), own.Text("compatibility"))],
+            "Schema" => [.. existence, new("compatibility", spec.TextAt("compatibility"), own.TextAt("compatibility"))],
             "KafkaUser" when !spec.Field("authentication", "rotation").Exists() =>
             [
                 new("acls", $"{CountAcls(spec)}", $"{own.Items("acls").Count}"),
                 .. spec.Entries("quotas").Select(quota => OfQuota(quota.Key, quota.Value!, own)),
                 new(
                     "password",
-                    spec.Text("authentication", "type") == "scram-sha-512" ? "True" : null,
+                    spec.TextAt("authentication", "type") == "scram-sha-512" ? "True" : null,
                     $"{own.Items("mechanisms").Count > 0}"
                 ),
             ],
@@ -124,7 +124,7 @@ internal static class StatusClaims
         new(
             $"quota {field}",
             $"{(double)new ResourceQuantity(quantity).ToDecimal()}",
-            principal.Text("quotas", JsonNamingPolicy.SnakeCaseLower.ConvertName(field))
+            principal.TextAt("quotas", JsonNamingPolicy.SnakeCaseLower.ConvertName(field))
         );
 
     private static int CountAcls(JsonElement spec) =>
@@ -133,11 +133,11 @@ internal static class StatusClaims
             from operation in acl.Items("operations")
             select (
                 operation.ToString(),
-                acl.Text("resource", "type"),
-                acl.Text("resource", "name"),
-                acl.Text("resource", "patternType") ?? "literal",
-                acl.Text("permission") ?? "allow",
-                acl.Text("host") ?? "*"
+                acl.TextAt("resource", "type"),
+                acl.TextAt("resource", "name"),
+                acl.TextAt("resource", "patternType") ?? "literal",
+                acl.TextAt("permission") ?? "allow",
+                acl.TextAt("host") ?? "*"
             )
         )
             .Distinct()

@@ -118,8 +118,8 @@ internal sealed record StepRecord
             from lost in record.Incidents.OfType<Incident.MachineLost>()
             from pod in lost.Pods
             let name = $"kubernetes/Pod/{lost.Namespace}/{pod}"
-            let uid = record.Before.Get(name).Text("metadata", "uid")
-            where uid is not null && After.Get(name).Text("metadata", "uid") == uid
+            let uid = record.Before.Get(name).TextAt("metadata", "uid")
+            where uid is not null && After.Get(name).TextAt("metadata", "uid") == uid
             select name,
         ];
 

@@ -168,13 +168,13 @@ internal static class WriteMatching
         var metadata = snapshot.Get(target).Field("metadata");
         var owners = metadata
             .Items("ownerReferences")
-            .Select(owner => $"kubernetes/{owner.Text("kind")}/{name.Scope}/{owner.Text("name")}")
+            .Select(owner => $"kubernetes/{owner.TextAt("kind")}/{name.Scope}/{owner.TextAt("name")}")
             .SelectMany(owner => OwnersInKubernetes(snapshot, owner));
         // The Secret of a mirror is owned by the Connect cluster that mounts it.
         if (name.Sort == "Secret" && name.Name.EndsWith("-mirror", StringComparison.Ordinal))
             owners = owners.Append(ResourceKey.Of("KafkaMirror", name.Scope, name.Name[..^"-mirror".Length]));
         // A PVC outlives its cluster, so it has only the label.
-        return metadata.Text("labels", "gitopskafka.io/cluster") is { } cluster
+        return metadata.TextAt("labels", "gitopskafka.io/cluster") is { } cluster
             ? owners.Append(ResourceKey.Of("KafkaCluster", name.Scope, cluster))
             : owners;
     }

@@ -29,7 +29,7 @@ internal static class ClusterMoves
     public static Chain? GrowVolumes(Chain chain, Dice dice)
     {
         var cluster = Pick(chain, dice, _ => true)!;
-        var current = cluster.Json.Items("spec", "brokers", "storage", "volumes")[0].Text("size")!;
+        var current = cluster.Json.Items("spec", "brokers", "storage", "volumes")[0].TextAt("size")!;
         var size = $"{int.Parse(current[..^"Gi".Length]) + 10}Gi";
         var grown = cluster.EditSpec(spec => spec["brokers"]!["storage"]!["volumes"]![0]!["size"] = size);
         return chain.Change(grown, $"grow the volumes of {cluster.Key} to {size}").ForbidRevert();
@@ -93,8 +93,8 @@ internal static class ClusterMoves
             $"set the version of {cluster.Key} to {version}"
         );
 
-    private static string VersionOf(Manifest cluster) => cluster.Json.Text("spec", "version")!;
+    private static string VersionOf(Manifest cluster) => cluster.Json.TextAt("spec", "version")!;
 
     private static bool IsFinalizedManually(Manifest cluster) =>
-        cluster.Json.Text("spec", "upgrade", "finalize") == "Manual";
+        cluster.Json.TextAt("spec", "upgrade", "finalize") == "Manual";
 }

@@ -66,7 +66,7 @@ internal static class EditMoves
     {
         if (chain.Pick(dice, manifest => manifest.Host is not null) is not { } server)
             return null;
-        var allows = server.Json.Text("spec", "allowDeletion") != "true";
+        var allows = server.Json.TextAt("spec", "allowDeletion") != "true";
         var draft = chain.Draft.With(server.EditSpec(spec => spec["allowDeletion"] = allows));
         return chain.Change(draft, $"set allowDeletion of {server.Key} to {allows}", server);
     }
@@ -93,7 +93,7 @@ internal static class EditMoves
 
     private static Chain SwitchMode(Chain chain, Manifest server)
     {
-        var mode = server.Json.Text("spec", "mode") == "Observe" ? "Manage" : "Observe";
+        var mode = server.Json.TextAt("spec", "mode") == "Observe" ? "Manage" : "Observe";
         var draft = chain.Draft.With(server.EditSpec(spec => spec["mode"] = mode));
         return chain.Change(draft, $"switch {server.Key} to {mode}", server);
     }
