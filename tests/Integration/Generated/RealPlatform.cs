@@ -210,9 +210,7 @@ internal sealed class RealPlatform : IGeneratedPlatform, IAsyncDisposable
         foreach (var server in _servers.Keys)
         {
             foreach (var (name, json) in await server.ReadObjectsAsync())
-                objects[server.Prefix + name] = ServerObjects.ContentOf(
-                    JsonElement.Parse(_addresses.ToGenerated(json.ToJsonString()))
-                );
+                objects[server.Prefix + name] = JsonElement.Parse(_addresses.ToGenerated(json.ToJsonString()));
         }
 
         return new PlatformSnapshot(objects.ToImmutable());

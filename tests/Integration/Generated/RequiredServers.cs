@@ -49,7 +49,10 @@ internal sealed partial class RequiredServers
             var manifests = Parse(step.Files);
             foreach (var manifest in manifests)
                 required.Add(manifest);
-            var declared = manifests.Where(manifest => manifest.TextAt("kind") == "KafkaCluster").Select(KeyOf).ToList();
+            var declared = manifests
+                .Where(manifest => manifest.TextAt("kind") == "KafkaCluster")
+                .Select(KeyOf)
+                .ToList();
             required.Require(!removed.Overlaps(declared), "a KafkaCluster is recreated");
             removed.UnionWith(required.Clusters.Keys.Except(declared));
             foreach (var incident in step.Incidents)

@@ -18,23 +18,6 @@ internal static class ServerObjects
 
     public static string NameOf(ObjectKey key) => $"kubernetes/{key.Type.Kind}/{key.Namespace}/{key.Name}";
 
-    /// <summary>
-    /// Returns an object for a snapshot. The record of an operation gets the latest revision of its request as its spec,
-    /// because that is what the worker acts on.
-    /// </summary>
-    public static JsonElement ContentOf(JsonElement live)
-    {
-        if (live.At("status", "revision") is not { } revision || live.Text("kind") != ResourceType.KafkaOperations.Kind)
-            return live;
-        var json = JsonObject.Create(live)!;
-        json["status"]!.AsObject().Remove("revision");
-        json["spec"]!.AsObject().Remove("commit");
-        json["spec"]!.AsObject().Remove("requestedBy");
-        foreach (var field in revision.EnumerateObject().Where(field => field.Value.GetString() != ""))
-            json["spec"]![field.Name] = field.Value.GetString();
-        return JsonSerializer.SerializeToElement(json);
-    }
-
     /// <summary>Returns the name of the principal that has a quota, or else a name for the quota's entity.</summary>
     public static string NameOf(string server, QuotaEntity entity)
     {

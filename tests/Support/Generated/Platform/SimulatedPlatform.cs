@@ -253,7 +253,7 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     {
         var objects = ImmutableSortedDictionary.CreateBuilder<string, JsonElement>(StringComparer.Ordinal);
         foreach (var live in Environment.Kubernetes.Store.FindAll(IsInSnapshot))
-            objects[ServerObjects.NameOf(live.Key)] = ServerObjects.ContentOf(live.Json);
+            objects[ServerObjects.NameOf(live.Key)] = live.Json;
         objects.AddRange(_servers.Clusters.SelectMany(cluster => ServerObjects.Of(cluster.Name, cluster.Server)));
         objects.AddRange(_servers.Connects.SelectMany(connect => ServerObjects.Of(connect.Name, connect.Server)));
         objects.AddRange(_servers.Registries.SelectMany(registry => ServerObjects.Of(registry.Name, registry.Server)));

@@ -72,7 +72,8 @@ internal static class InvisibleEdits
         ),
         new("KafkaRestore", @"\w+", "A restore runs once, and has no pod after it has completed.")
         {
-            When = (step, edit) => step.Before.Get(ObjectName.Of(edit.Resource)).TextAt("status", "phase") == "Completed",
+            When = (step, edit) =>
+                step.Before.Get(ObjectName.Of(edit.Resource)).TextAt("status", "phase") == "Completed",
         },
         new("KafkaBackup|KafkaRestore", @"\w+\.volume", "The access mode only limits the number of shards.")
         {
