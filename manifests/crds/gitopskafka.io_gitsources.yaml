@@ -164,7 +164,7 @@ spec:
                 maxLength: 16
                 pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
               maximumDeletes:
-                description: Maximum number of resources that one commit can delete. If a commit exceeds the limit, no resources are deleted.
+                description: Maximum number of resources that one commit can delete. KafkaUsers do not count, and the limit does not block their deletion. If a commit exceeds the limit, its other deletions are blocked until you approve them.
                 default: 10
                 type: integer
                 format: int32
