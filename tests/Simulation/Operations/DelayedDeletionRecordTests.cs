@@ -140,6 +140,7 @@ public sealed class DelayedDeletionRecordTests
             }
 
             Assert.StartsWith($"the topic will be deleted at {second}", platform.Records[1].Text("status", "message"));
+            await platform.ExpectAsync("Withdrawn", "Succeeded");
         });
 
     [Theory]
