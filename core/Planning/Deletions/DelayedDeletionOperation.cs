@@ -120,13 +120,11 @@ public sealed class DelayedDeletionOperation : OperationType<DelayedDeletionPara
     /// <summary>Around a postponement, the message of the resource has the deadline of another record.</summary>
     public override (string Reason, string Message)? ProgressOf(KafkaOperation record, KubeObject live)
     {
-        var block = ReportedBlock.Of(live)?.Reason;
-        var hasDeadline = block is { Code: DeletionDelays.Reason } or { Details.NamesDeadline: true };
-        if (block is null || !hasDeadline || record.Spec.Parameters is null)
+        if (ReportedBlock.Of(live)?.Reason.Code != DeletionDelays.Reason || record.Spec.Parameters is null)
             return base.ProgressOf(record, live);
+        var noun = ResourceKinds.Get(record.Resource.Kind).Deletion.Destroys!.Noun;
         var deadline = DeletionDelays.Format(ParametersOf(record).Deadline);
-        var isCurrent = block.Explanation.Contains(deadline, StringComparison.Ordinal);
-        return (block.Code, isCurrent ? block.Explanation : $"the deletion delay ends at {deadline}");
+        return (DeletionDelays.Reason, $"the {noun} will be deleted at {deadline}");
     }
 
     /// <summary>The record of a postponement inherits the commit, which only the event of the block has.</summary>
