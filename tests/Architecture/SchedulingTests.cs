@@ -14,6 +14,7 @@ public sealed partial class SchedulingTests
         "Clusters/Canary/CanaryProber.cs",
         // These wait for a limited time within one step or one scan.
         "Clusters/Certificates/CertificateReconciler.cs",
+        "Clusters/Operations/ClusterOperations.cs",
         "Deletions/WriteGate.cs",
         "Topics/StorageBudgetGuard.cs",
         "Undeclared/UndeclaredChangeScanner.cs",

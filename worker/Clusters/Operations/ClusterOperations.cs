@@ -10,7 +10,7 @@ namespace GitOpsKafka.Worker.Clusters.Operations;
 /// Keeps the records of a cluster in step with its live state. Every write is conditional, and throws a conflict if a
 /// person or another worker has written first. Thread-safe. See decision 0079.
 /// </summary>
-internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStore store)
+internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStore store, TimeProvider time)
 {
     /// <summary>Returns whether <see cref="UpdateAsync"/> has work to do.</summary>
     public bool NeedUpdate(KubeObject live, ObservedState observed) =>
@@ -108,8 +108,17 @@ internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStor
     {
         foreach (var request in AnnotatedRequest.In(live))
         {
-            if (request.FindCompleted(observed) is null)
+            if (request.FindCompleted(observed) is not { } record)
                 continue;
+
+            // Times have whole seconds, so a value that is set again in the second of its result would look like the
+            // first.
+            if (record.Status.Since == store.Now)
+            {
+                var rest = TimeSpan.FromMilliseconds(1000 - time.GetUtcNow().Millisecond);
+                await Task.Delay(rest, time, cancellationToken);
+                return true;
+            }
 
             var removal = Preconditions.Require(live.ToAnnotationPatch(request.Name, value: null), live);
             await kubernetes.ApplyAsync(removal, ApplyOptions.WorkerPatch, cancellationToken);

@@ -20,9 +20,8 @@ public sealed record AnnotatedRequest(string Name, OperationRequest Request, Dat
     {
         if (Request.FindRecord(observed) is not { } record || !Request.IsConcludedBy(record))
             return null;
-        // The first comparison holds even if the clock of the worker is behind that of the API server. Times have
-        // whole seconds, so another write in the second of the result may have followed it.
-        return WrittenAt == record.Spec.RequestedAt || WrittenAt < record.Status.Since ? record : null;
+        // The first comparison holds even if the clock of the worker is behind that of the API server.
+        return WrittenAt == record.Spec.RequestedAt || WrittenAt <= record.Status.Since ? record : null;
     }
 
     /// <summary>Reports the first annotation of a cluster or of its pods that starts nothing.</summary>
