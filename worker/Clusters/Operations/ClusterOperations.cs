@@ -106,25 +106,16 @@ internal sealed class ClusterOperations(IKubernetesApi kubernetes, OperationStor
         CancellationToken cancellationToken
     )
     {
-        foreach (var request in AnnotatedRequest.In(live))
-        {
-            if (request.FindCompleted(observed) is not { } record)
-                continue;
+        var request = AnnotatedRequest.In(live).FirstOrDefault(one => one.FindCompleted(observed) is not null);
+        if (request?.FindCompleted(observed) is not { } record)
+            return false;
 
-            // Times have whole seconds, so a value that is set again in the second of its result would look like the
-            // first.
-            if (record.Status.Since == store.Now)
-            {
-                var rest = TimeSpan.FromMilliseconds(1000 - time.GetUtcNow().Millisecond);
-                await Task.Delay(rest, time, cancellationToken);
-                return true;
-            }
-
-            var removal = Preconditions.Require(live.ToAnnotationPatch(request.Name, value: null), live);
+        // Times have whole seconds, so a value that is set again in the second of its result would look like the first.
+        var removal = Preconditions.Require(live.ToAnnotationPatch(request.Name, value: null), live);
+        if (record.Status.Since == store.Now)
+            await Task.Delay(TimeSpan.FromMilliseconds(1000 - time.GetUtcNow().Millisecond), time, cancellationToken);
+        else
             await kubernetes.ApplyAsync(removal, ApplyOptions.WorkerPatch, cancellationToken);
-            return true;
-        }
-
-        return false;
+        return true;
     }
 }
